@@ -4,6 +4,8 @@
 //! that does not know a key ignores it. Where that would do harm, the provider must also list the
 //! key as a capability, or the host does not send it.
 
+use std::path::{Path, PathBuf};
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
@@ -20,6 +22,20 @@ pub const AS_APPLIED: &str = "x-as-applied";
 /// The block is the present one, in which values of `!env` and `!file` can be empty. The host
 /// prints the warnings for `preview` and `destroy`, and discards the plan.
 pub const UNAPPLIED_EDITS: &str = "x-unapplied-edits";
+
+/// On `Destroy`, and on `Plan` together with [`UNAPPLIED_EDITS`]: the directory of the config file,
+/// from [`encode_directory`]. It's relative to the working directory, unless it's absolute.
+pub const CONFIG_DIRECTORY: &str = "x-config-directory";
+
+/// Returns the value for [`CONFIG_DIRECTORY`]: the path in Base64, since metadata must be ASCII.
+pub fn encode_directory(directory: &Path) -> String {
+    STANDARD.encode(directory.to_string_lossy().as_bytes())
+}
+
+/// Reverses [`encode_directory`]. Returns `None` if the value is malformed.
+pub fn decode_directory(value: &str) -> Option<PathBuf> {
+    String::from_utf8(STANDARD.decode(value).ok()?).ok().map(PathBuf::from)
+}
 
 /// A capability, and on `ValidateConfig`: the block is no configuration, but a JSON object with the
 /// present values of `!env` and `!file`, by their JSON pointers in the settings.

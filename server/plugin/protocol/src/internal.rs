@@ -7,8 +7,8 @@
 use tonic::metadata::MetadataMap;
 
 use crate::extensions::{
-    AS_APPLIED, CORRECTABLE_IMPORTS, NATIVE_STATE, NO_REFRESH, RECOVERY, SHARED_STATE,
-    SUPPLIED_VALUES, UNAPPLIED_EDITS, UPGRADE_MODULES, YES,
+    AS_APPLIED, CONFIG_DIRECTORY, CORRECTABLE_IMPORTS, NATIVE_STATE, NO_REFRESH, RECOVERY,
+    SHARED_STATE, SUPPLIED_VALUES, UNAPPLIED_EDITS, UPGRADE_MODULES, YES,
 };
 use crate::preview::{
     ACTION, CREDENTIAL, DESCRIPTION, FINGERPRINT, FORGET, MISSING, NEW_FINGERPRINT,
@@ -28,6 +28,7 @@ pub enum HostRequest<'a> {
     CorrectableImports,
     Fingerprint { saved: Option<&'a str> },
     Recovery { value: &'a str },
+    ConfigDirectory { value: &'a str },
 }
 
 impl<'a> HostRequest<'a> {
@@ -63,6 +64,7 @@ impl<'a> HostRequest<'a> {
             Self::CorrectableImports => (CORRECTABLE_IMPORTS, YES),
             Self::Fingerprint { saved } => (FINGERPRINT, saved.unwrap_or(NEW_FINGERPRINT)),
             Self::Recovery { value } => (RECOVERY, value),
+            Self::ConfigDirectory { value } => (CONFIG_DIRECTORY, value),
         }
     }
 
@@ -75,6 +77,9 @@ impl<'a> HostRequest<'a> {
         }
         if let Some(value) = metadata.get(RECOVERY) {
             requests.push(Self::Recovery { value: value.to_str().unwrap_or_default() });
+        }
+        if let Some(value) = metadata.get(CONFIG_DIRECTORY).and_then(|value| value.to_str().ok()) {
+            requests.push(Self::ConfigDirectory { value });
         }
         requests
     }
@@ -169,6 +174,7 @@ mod tests {
             (HostRequest::Fingerprint { saved: Some("9f") }, "x-fingerprint", "9f"),
             (HostRequest::Recovery { value: "1" }, "x-recovery", "1"),
             (HostRequest::CorrectableImports, "x-correctable-imports", "1"),
+            (HostRequest::ConfigDirectory { value: "Li4=" }, "x-config-directory", "Li4="),
         ] {
             assert_eq!(request.to_metadata(), (key, value));
 

@@ -1,9 +1,13 @@
 //! Optional requests of a host, which arrive in the metadata of a call.
 
+use std::path::PathBuf;
+
 use counterpart_grpc::Call;
+use counterpart_plugin_protocol::extensions::decode_directory;
 pub use counterpart_plugin_protocol::extensions::{
-    AS_APPLIED, CORRECTABLE_IMPORTS, NATIVE_STATE, NEEDS_RECOVERY, NO_REFRESH, RECOVERY,
-    Resolution, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES, UNAPPLIED_EDITS, UPGRADE_MODULES,
+    AS_APPLIED, CONFIG_DIRECTORY, CORRECTABLE_IMPORTS, NATIVE_STATE, NEEDS_RECOVERY, NO_REFRESH,
+    RECOVERY, Resolution, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES, UNAPPLIED_EDITS,
+    UPGRADE_MODULES,
 };
 use counterpart_plugin_protocol::internal::HostRequest;
 
@@ -38,6 +42,8 @@ pub struct Requests {
     pub correctable_imports: bool,
     /// The decision that a `Refresh` with `recovery` carries. Reject the call if it's missing.
     pub resolution: Option<Resolution>,
+    /// The directory of the user's config file. See [`CONFIG_DIRECTORY`].
+    pub config_directory: Option<PathBuf>,
 }
 
 impl Requests {
@@ -62,6 +68,9 @@ impl Requests {
                 HostRequest::Recovery { value } => {
                     requests.recovery = true;
                     requests.resolution = Resolution::from_value(value);
+                }
+                HostRequest::ConfigDirectory { value } => {
+                    requests.config_directory = decode_directory(value);
                 }
             }
         }

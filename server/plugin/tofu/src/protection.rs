@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_plugin_sdk::Call;
+use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::operations::DestroyError;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
 use counterpart_tofu::{Error, Snapshot};
@@ -34,6 +35,18 @@ impl ConfiguredModules {
     fn lock(&self) -> MutexGuard<'_, HashMap<String, PathBuf>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Returns the directories that may hold the user's copy of a module.
+///
+/// The `module` setting is relative to the working directory. But `destroy` only needs the snapshot,
+/// so it also works from the wrong one, and the config file's directory is then the likely base.
+pub(crate) fn module_directories(call: &Call, module: &Path) -> Vec<PathBuf> {
+    let mut directories = vec![module.to_owned()];
+    directories.extend(Requests::from_call(call).config_directory.map(|base| base.join(module)));
+    directories.retain(|directory| directory.is_dir());
+    directories.dedup_by_key(|directory| directory.canonicalize().ok());
+    directories
 }
 
 /// Fails unless the module in `edited` allows destroying the stack. The stack must not be open.

@@ -113,7 +113,9 @@ impl Provider for TofuProvider {
         let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
         let warnings = if Requests::from_call(&call).unapplied_edits {
             self.modules.insert(request.envelope.as_ref(), &state.settings.module);
-            let edits = state.settings.unapplied_edits(&state.module);
+            let directories = protection::module_directories(&call, &state.settings.module);
+            let edited = directories.first().unwrap_or(&state.settings.module);
+            let edits = settings::unapplied_edits(&state.module, edited);
             edits.into_iter().chain(state.retained_warnings()).collect()
         } else {
             planning::ignored(&request).into_iter().collect()
@@ -208,13 +210,15 @@ impl Provider for TofuProvider {
         if envelope.is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
-        let edited = self.modules.find(&stack);
-        if stack.workspace.lacks_protection_in(&edited)
-            && stack.collect_state().map_err(unchanged::<DestroyError>)? > 0
-        {
-            drop(stack);
-            Box::pin(protection::check(&call, (envelope, plan), &edited, &self.supplied)).await?;
-            stack = Stack::open::<DestroyError>(&call, envelope, plan).await?;
+        for edited in protection::module_directories(&call, &self.modules.find(&stack)) {
+            if stack.workspace.lacks_protection_in(&edited)
+                && stack.collect_state().map_err(unchanged::<DestroyError>)? > 0
+            {
+                drop(stack);
+                Box::pin(protection::check(&call, (envelope, plan), &edited, &self.supplied))
+                    .await?;
+                stack = Stack::open::<DestroyError>(&call, envelope, plan).await?;
+            }
         }
 
         if Requests::from_call(&call).no_refresh {

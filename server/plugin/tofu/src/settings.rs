@@ -39,26 +39,27 @@ impl Settings {
             )
         })
     }
+}
 
-    /// A warning if the module differs from the `applied` one in files that could decide a removal.
-    pub(crate) fn unapplied_edits(&self, applied: &Snapshot) -> Option<Problem> {
-        let finding = match applied.removal_edits(&self.module) {
-            Ok(edits) => {
-                let first = self.module.join(edits.first()?);
-                let others = match edits.len() {
-                    1 => String::new(),
-                    count => format!(" (and {} more)", count - 1),
-                };
-                format!("`{}`{others} has an edit that is not applied", first.display())
-            }
-            Err(cause) => cause.to_string(),
-        };
-        let message = format!(
-            "{finding}; `destroy` uses the module as it was applied, so edits other than a new \
+/// A warning if the module in `edited` differs from the `applied` one in files that could decide a
+/// removal.
+pub(crate) fn unapplied_edits(applied: &Snapshot, edited: &Path) -> Option<Problem> {
+    let finding = match applied.removal_edits(edited) {
+        Ok(edits) => {
+            let first = edited.join(edits.first()?);
+            let others = match edits.len() {
+                1 => String::new(),
+                count => format!(" (and {} more)", count - 1),
+            };
+            format!("`{}`{others} has an edit that is not applied", first.display())
+        }
+        Err(cause) => cause.to_string(),
+    };
+    let message = format!(
+        "{finding}; `destroy` uses the module as it was applied, so edits other than a new \
              `prevent_destroy` have no effect before `apply`"
-        );
-        Some(warning("/module", "unapplied", &message))
-    }
+    );
+    Some(warning("/module", "unapplied", &message))
 }
 
 /// The schema of [`Settings`]. That of the variables depends on the module, so [`check`] covers

@@ -3,6 +3,7 @@
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
 use counterpart_plugin_launcher::TEARDOWN_NEEDS_DESTROY;
+use counterpart_plugin_launcher::extensions::encode_directory;
 use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
@@ -40,7 +41,10 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
         .await?;
 
         let mut change = stack.begin(session, &DESTROY, Some(record.clone())).await?;
-        let client = session.client_for(no_refresh.as_slice(), arguments.limit.timeout);
+        let directory = encode_directory(project.folder());
+        let mut requests = vec![HostRequest::ConfigDirectory { value: &directory }];
+        requests.extend(no_refresh);
+        let client = session.client_for(&requests, arguments.limit.timeout);
         let result = destroy_everywhere(&mut change, &client, &record).await;
         let complete = |mut record: Record, _: &StackResult| {
             record.facts.is_destroyed = true;

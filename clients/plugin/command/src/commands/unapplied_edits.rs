@@ -1,5 +1,6 @@
 //! The warning about edits that a `destroy` would ignore, since it uses the stored plan.
 
+use counterpart_plugin_launcher::extensions::encode_directory;
 use counterpart_plugin_launcher::internal::HostRequest;
 
 use crate::host::Project;
@@ -21,7 +22,9 @@ pub(super) async fn warn(project: &Project, session: &Session<'_>, record: &Reco
     // A deletion does not need the values of `!env` and `!file`.
     let settings = target.peek_available(project.folder());
     let request = request_as_applied(&record.plan, &settings, None);
-    let client = session.client_for(&[HostRequest::AsApplied, HostRequest::UnappliedEdits], None);
+    let directory = HostRequest::ConfigDirectory { value: &encode_directory(project.folder()) };
+    let client =
+        session.client_for(&[HostRequest::AsApplied, HostRequest::UnappliedEdits, directory], None);
     let response = Box::pin(session.try_read(|| client.plan(request.clone()))).await;
     for warning in response.map(|response| response.warnings).unwrap_or_default() {
         session.reporter.note(&format!("warning: {}", warning.message));

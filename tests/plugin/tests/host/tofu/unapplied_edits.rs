@@ -56,6 +56,34 @@ fn a_protection_holds_before_it_is_applied() {
 }
 
 #[test]
+fn a_new_protection_holds_from_another_working_directory() {
+    let Some(project) = Project::new() else { return };
+    project.write("main.tf", DATA);
+    check(&project, APPLY, 0, None);
+    project.write("main.tf", &DATA.replace("{}", "{\nlifecycle { prevent_destroy = true }\n}"));
+
+    // This directory has an unrelated module with the same relative path.
+    let world = &project.world;
+    fs::create_dir_all(world.path("other/module")).unwrap();
+    fs::write(world.path("other/module/main.tf"), DATA).unwrap();
+    let destroy_in = |directory: &str| {
+        let directory = world.path(directory);
+        fs::copy(world.path("trust-root.json"), directory.join("trust-root.json")).unwrap();
+        let mut command = world.command(&[&["--file", "../counterpart.yaml"], DESTROY].concat());
+        world.finish(command.current_dir(directory).spawn().unwrap())
+    };
+    for directory in ["module", "other"] {
+        let finished = destroy_in(directory);
+        let text = finished.text();
+        assert!(finished.code == Some(1) && text.contains(NEW_PROTECTION), "{text}");
+        assert!(!text.contains("cannot use the module"), "{text}");
+    }
+
+    fs::remove_dir_all(world.path("module")).unwrap();
+    assert_eq!(destroy_in("other").code, Some(0));
+}
+
+#[test]
 fn a_broken_module_only_stops_destroy_if_it_has_a_new_protection() {
     let Some(project) = Project::new() else { return };
     project.write("main.tf", DATA);

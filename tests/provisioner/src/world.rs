@@ -70,9 +70,11 @@ impl World {
         std::fs::read_to_string(self.file(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
     }
 
-    /// The number of entries of a folder.
+    /// The number of entries of a folder, not counting its `.gitignore`.
     pub fn count(&self, name: &str) -> usize {
-        std::fs::read_dir(self.file(name)).unwrap_or_else(|error| panic!("{name}: {error}")).count()
+        let entries = std::fs::read_dir(self.file(name));
+        let entries = entries.unwrap_or_else(|error| panic!("{name}: {error}"));
+        entries.flatten().filter(|entry| entry.file_name() != ".gitignore").count()
     }
 
     /// `counterpart-control`, ready to be started in the folder.

@@ -3,12 +3,11 @@
 //! Such a folder holds the files as they were published, so that each start can verify the whole
 //! chain again.
 
-use std::fs::{self, DirBuilder, File};
+use std::fs::{self, File};
 use std::io::{self, Seek};
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
-use counterpart_files::write_durably;
+use counterpart_files::{create_private_directory, ignore_in_git, write_durably};
 
 use crate::error::Reason;
 use crate::files::removed;
@@ -121,11 +120,8 @@ impl Store {
 
     fn create(&self, folder: &Path) -> io::Result<()> {
         // The states of stacks, with their secrets, will be in the same folder.
-        DirBuilder::new().recursive(true).mode(0o700).create(&self.root)?;
-        let ignored = self.root.join(".gitignore");
-        if !ignored.exists() {
-            fs::write(ignored, "*\n")?;
-        }
+        create_private_directory(&self.root)?;
+        ignore_in_git(&self.root)?;
         fs::create_dir_all(folder)
     }
 }

@@ -8,6 +8,7 @@ mod broken;
 mod command;
 mod directory;
 mod postgres;
+mod private_directory;
 mod secrets;
 mod tofu;
 

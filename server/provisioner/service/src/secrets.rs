@@ -1,8 +1,6 @@
 //! Generated secrets, one file for each. The operator serves the folder over HTTPS.
 
-use std::fs::DirBuilder;
 use std::io::{self, ErrorKind, Write};
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 use base64::Engine;
@@ -13,6 +11,8 @@ use ring::rand::{SecureRandom, SystemRandom};
 use ring::{digest, hmac, pbkdf2};
 use tokio::fs;
 use tokio::task::spawn_blocking;
+
+use crate::private_directory;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Secrets {
@@ -30,7 +30,7 @@ pub(crate) enum Stored {
 
 impl Secrets {
     pub(crate) fn open(folder: PathBuf, url: SecretUrl) -> Result<Self, Failure> {
-        create_private(&folder).map_err(|error| Failure::in_file(&folder, &error))?;
+        private_directory::create(&folder).map_err(|error| Failure::in_file(&folder, &error))?;
         Ok(Self { folder, url })
     }
 
@@ -120,7 +120,7 @@ impl Secrets {
     }
 
     pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
-        create_private(&self.folder)?;
+        private_directory::create(&self.folder)?;
         let path = self.folder.join(name);
         let secret = secret.to_owned();
         let write = move || {
@@ -129,10 +129,6 @@ impl Secrets {
         };
         spawn_blocking(write).await?
     }
-}
-
-fn create_private(folder: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder)
 }
 
 /// Editors add a byte order mark and line ends, which are no part of the secret.

@@ -1,4 +1,4 @@
-//! Replaces files atomically and durably.
+//! Replaces files atomically and durably, and creates directories for secrets.
 //!
 //! ```
 //! use std::io::Write;
@@ -13,7 +13,7 @@
 #![warn(missing_docs)]
 
 use std::ffi::OsString;
-use std::fs::{self, File};
+use std::fs::{self, DirBuilder, File};
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
@@ -71,6 +71,27 @@ pub fn remove_partial_files(path: &Path) -> io::Result<()> {
         }
     }
     Ok(())
+}
+
+/// Creates a directory and its parents, unless they exist. On Unix, only their owner can read them.
+pub fn create_private_directory(directory: &Path) -> io::Result<()> {
+    let mut builder = DirBuilder::new();
+    builder.recursive(true);
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder.create(directory)
+}
+
+/// Tells Git to ignore everything in a directory, unless it already has a `.gitignore`.
+///
+/// Only use it for a directory that can't hold the user's own files.
+pub fn ignore_in_git(directory: &Path) -> io::Result<()> {
+    let path = directory.join(".gitignore");
+    // A crash can leave the file empty.
+    if path.metadata().is_ok_and(|file| file.len() > 0) {
+        return Ok(());
+    }
+    fs::write(path, "*\n")
 }
 
 /// Returns the directory that contains a file, or `.` for a bare name.

@@ -39,3 +39,16 @@ fn a_lost_key_is_not_made_anew() {
     assert_refused();
     assert_eq!(apply(&[URL]).0, 0);
 }
+
+#[test]
+fn git_ignores_the_secrets_unless_the_operator_chose_an_existing_directory() {
+    let world = World::new("127.0.0.1:1");
+    for name in ["secrets", "mine"] {
+        std::fs::create_dir_all(world.file(name)).unwrap();
+    }
+
+    for (name, is_ignored) in [("secrets", true), ("new", true), ("mine", false)] {
+        let _provisioner = world.serve(&[URL, &format!("--secrets={name}")]);
+        assert_eq!(world.file(name).join(".gitignore").exists(), is_ignored, "{name}");
+    }
+}

@@ -34,6 +34,9 @@ fn settings_are_variables_and_secrets_stay_secret() {
     let file =
         result["outputs"]["key"].as_str().unwrap().replace("https://vault.example.com", "secrets");
     assert_eq!(scene.world.read(&file), "hunter3");
+    for directory in ["secrets", "module-states", "provisioner.db.modules"] {
+        assert_eq!(scene.world.read(&format!("{directory}/.gitignore")), "*\n");
+    }
     let asked = json!({ "note": "other", "key": "other", "name": "other" });
     assert_eq!(scene.inspect(&asked)["spec"], json!({ "note": settings["note"] }));
 

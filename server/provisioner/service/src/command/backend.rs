@@ -8,6 +8,7 @@ use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::SecretUrl;
 
 use crate::postgres::{LoginCheck, Postgres};
+use crate::private_directory;
 use crate::secrets::Secrets;
 
 #[derive(Debug, clap::Args)]
@@ -31,7 +32,7 @@ pub(super) struct BackendFlags {
         env = "COUNTERPART_SECRETS",
         hide_env_values = true,
         value_name = "FOLDER",
-        default_value = "secrets"
+        default_value = private_directory::SECRETS
     )]
     secrets: PathBuf,
     /// URL where you serve the secrets directory, such as `https://vault.example.com/provisioner`.

@@ -5,12 +5,11 @@
 //! anew, and a removal would leave it behind.
 
 use std::fmt;
-use std::fs::{DirBuilder, File};
+use std::fs::File;
 use std::io::{self, ErrorKind, Write};
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
-use counterpart_files::write_durably;
+use counterpart_files::{create_private_directory, write_durably};
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::{ImportedObject, Layout, Owner, State};
@@ -58,8 +57,7 @@ impl Instances {
     /// Creates both folders if they are missing.
     pub(crate) fn open(states: PathBuf, register: PathBuf) -> Result<Self, Failure> {
         for folder in [&states, &register] {
-            let created = DirBuilder::new().recursive(true).mode(0o700).create(folder);
-            created.map_err(|error| Failure::in_file(folder, &error))?;
+            create_private_directory(folder).map_err(|error| Failure::in_file(folder, &error))?;
         }
         let path = states.join(KEY);
         let key = read_or_create_key(&path).map_err(|error| Failure::in_file(&path, &error))?;

@@ -33,5 +33,5 @@ pub use self::control_plane::{ControlPlane, create_if_missing, if_found};
 pub use self::endpoints::VirtualWorkspace;
 pub use self::errors::{error_text, is_unavailable};
 pub use self::kubeconfig::InvalidKubeconfig;
-pub use self::public_paths::PUBLIC_PATHS;
+pub use self::public_paths::{INVALID_PREFIX, PUBLIC_PATHS, has_invalid_prefix};
 pub use self::watch::{is_watch, watch_config, watch_objects};

@@ -1,7 +1,7 @@
 //! Reads the catalogue entry of a provider.
 
 use crate::manifest::read_objects;
-use counterpart_hub_protocol::PUBLIC_PATHS;
+use counterpart_hub_protocol::{INVALID_PREFIX, PUBLIC_PATHS, has_invalid_prefix};
 use hub_crds::CatalogEntry;
 use hub_crds::counterpart_kube::Unrecognized;
 use kube::core::ObjectMeta;
@@ -53,15 +53,20 @@ impl Entry {
             annotations.filter(|name| name.starts_with(ANNOTATION_PREFIX) && *name != PUBLIC_PATHS);
         ignored.extend(unknown.map(|name| format!("the annotation `{name}`")));
         ignored.extend(unknown_verbs(&object));
-        let warnings = ignored
+        let mut warnings: Vec<_> = ignored
             .iter()
-            .map(|part| format!("the catalogue entry: {part} is not supported, and has no effect"));
+            .map(|part| format!("the catalogue entry: {part} is not supported, and has no effect"))
+            .collect();
+        if written["metadata"]["annotations"][PUBLIC_PATHS].as_str().is_some_and(has_invalid_prefix)
+        {
+            warnings.push(INVALID_PREFIX.to_owned());
+        }
 
         // A file from `kubectl get` describes an object that may no longer exist.
         object.metadata.resource_version = None;
         object.metadata.uid = None;
         object.metadata.managed_fields = None;
-        Ok(Self { object, warnings: warnings.collect() })
+        Ok(Self { object, warnings })
     }
 }
 

@@ -55,7 +55,7 @@ async fn no_provider_can_take_the_name_of_another() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_status_says_that_a_backend_without_the_annotation_is_closed() {
+async fn the_status_says_that_a_backend_without_a_valid_annotation_is_closed() {
     async fn wait_for_remark(provider: &ProviderAccess, expected: bool) {
         eventually("the remark follows the entry", async || {
             let entry = provider.account.get(&format!("{ENTRIES}/shop")).await?;
@@ -70,10 +70,12 @@ async fn the_status_says_that_a_backend_without_the_annotation_is_closed() {
     let provider =
         world.add_provider("shop", catalogue_entry("shop", &Backend::start().await.url)).await;
     wait_for_remark(&provider, true).await;
-    for paths in [Some(""), None] {
+    for (paths, has_remark) in
+        [(Some(""), false), (Some("/a/*"), true), (Some("/a"), false), (None, true)]
+    {
         let changes = json!({ "metadata": { "annotations": { PUBLIC_PATHS: paths } } });
         provider.account.patch(&format!("{ENTRIES}/shop"), &changes).await;
-        wait_for_remark(&provider, paths.is_none()).await;
+        wait_for_remark(&provider, has_remark).await;
     }
 }
 

@@ -65,7 +65,14 @@ fn a_misspelled_variable_that_restricts_access_stops_the_hub() {
 async fn metrics_are_hidden_from_requests_through_a_proxy() {
     let world = World::start().await;
     assert!(world.get("/metrics", None).await.text.contains("counterpart_hub_leader"));
-    for (name, value) in [("x-forwarded-for", "192.0.2.1"), ("forwarded", "for=192.0.2.1")] {
+    let through_sidecar = Request::get("/metrics").header("x-forwarded-proto", "http");
+    assert_eq!(world.send(through_sidecar.body(String::new()).unwrap()).await.status, 200);
+    for (name, value) in [
+        ("x-forwarded-for", "192.0.2.1"),
+        ("forwarded", "for=192.0.2.1"),
+        ("x-forwarded-host", "hub.example"),
+        ("x-real-ip", "192.0.2.1"),
+    ] {
         let request = |path| Request::get(path).header(name, value).body(String::new()).unwrap();
         assert_eq!(world.send(request("/metrics")).await.code(), "route_not_found");
         assert_eq!(world.send(request("/readyz")).await.status, 200);

@@ -3,7 +3,9 @@
 
 use super::mirror::Key;
 use super::{Catalogue, Readiness};
-use counterpart_hub_protocol::{ControlPlane, PUBLIC_PATHS, error_text, if_found};
+use counterpart_hub_protocol::{
+    ControlPlane, INVALID_PREFIX, PUBLIC_PATHS, error_text, has_invalid_prefix, if_found,
+};
 use hub_crds::CatalogEntry;
 use hub_crds::catalog_entry::{Condition, ConditionStatus, ConditionType, Reason};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
@@ -95,8 +97,11 @@ impl Catalogue {
     }
 
     fn status(&self, entry: &CatalogEntry, workspace: &str, mut readiness: Readiness) -> OwnStatus {
-        // Providers from 0.1 can't parse a condition other than `Ready`, so this has none of its own.
-        if entry.spec.backend.is_some() && !entry.annotations().contains_key(PUBLIC_PATHS) {
+        // Providers from 0.1 can't parse a condition other than `Ready`, so these extend it.
+        let public_paths = entry.annotations().get(PUBLIC_PATHS);
+        if public_paths.is_some_and(|paths| has_invalid_prefix(paths)) {
+            readiness.message = format!("{}; {INVALID_PREFIX}", readiness.message);
+        } else if entry.spec.backend.is_some() && public_paths.is_none() {
             readiness.message = format!(
                 "{}; every path of the backend needs a token, because the entry has no \
                  `{PUBLIC_PATHS}` annotation",

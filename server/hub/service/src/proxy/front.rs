@@ -84,8 +84,11 @@ impl Operations for Front {
     }
 
     /// The metrics name every provider, so they're hidden from whoever comes through a proxy.
+    ///
+    /// `X-Forwarded-Proto` doesn't count, since an Envoy sidecar adds it to direct scrapes too.
     fn may_read_metrics(&self, request: &Request<Body>) -> bool {
-        !["forwarded", "x-forwarded-for"].iter().any(|name| request.headers().contains_key(*name))
+        let proxy_headers = ["forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip"];
+        !proxy_headers.iter().any(|name| request.headers().contains_key(*name))
     }
 }
 

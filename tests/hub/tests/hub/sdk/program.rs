@@ -182,7 +182,8 @@ kind: CatalogEntry
 metadata:
   name: quickstart
   annotations:
-    providers.kedge.faros.sh/public-paths:
+    providers.kedge.faros.sh/public-paths: /hooks/*
+    example.com/empty:
 spec:
   displayName: Grüße
   edgeProxyAccess: true
@@ -235,6 +236,7 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
         "`widgets.example.com` is not in the export yet",
         "the verb `lsit` of the claim on `secrets`",
         "did you mean `configmaps`?",
+        "list plain prefixes",
     ] {
         assert_eq!(log.matches(expected).count(), 1, "{expected}: {log}");
     }
@@ -247,10 +249,7 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
         [2, 1, 3]
     );
     assert_eq!(entry["spec"]["displayName"], "Grüße");
-    assert_eq!(
-        entry["metadata"]["annotations"]["providers.kedge.faros.sh/public-paths"],
-        json!("")
-    );
+    assert_eq!(entry["metadata"]["annotations"]["example.com/empty"], json!(""));
 }
 
 #[tokio::test(flavor = "multi_thread")]

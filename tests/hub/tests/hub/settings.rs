@@ -50,6 +50,7 @@ fn a_misspelled_variable_that_restricts_access_stops_the_hub() {
         ("COUNTERPART_NO_PASSTHROUGH", "COUNTERPART_NO_PASS_THROUGH"),
         ("COUNTERPART_PROVIDER_HOST", "COUNTERPART_PROVIDER_HOSTS"),
         ("COUNTERPART_GROUP_PREFIX", "COUNTERPART_GROUPS_PREFIX"),
+        ("COUNTERPART_OIDC_GROUPS_PREFIX", "COUNTERPART_GROUPS_PREFIX"),
         ("COUNTERPART_USER_NAME_PREFIX", "COUNTERPART_USERNAME_PREFIX"),
     ] {
         let mut command = Command::new(program("counterpart-hub"));

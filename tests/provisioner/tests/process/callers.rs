@@ -102,7 +102,11 @@ fn a_public_address_needs_a_token_or_an_opt_out() {
 
 #[test]
 fn a_misspelled_token_variable_is_an_error_and_any_other_a_warning() {
-    for name in ["COUNTERPART_PROVISIONER_TOKN", "COUNTERPART_PROVISIONER_TOKENFILE"] {
+    for name in [
+        "COUNTERPART_PROVISIONER_TOKN",
+        "COUNTERPART_PROVISIONER_TOKENFILE",
+        "COUNTERPART_PROVISIONER_TOKEN_PATH",
+    ] {
         let (code, errors) = try_settings("127.0.0.1:0", &[(name, "hunter2")]);
         assert!(code == Some(2) && errors.contains(&format!("`{name}` looks like")), "{errors}");
         assert!(!errors.contains("hunter2"), "{errors}");

@@ -10,8 +10,11 @@ const MAX_EDITS: usize = 2;
 /// log](crate::log::start).
 ///
 /// `access_variables` are those that restrict access, so that the server lets more callers in
-/// without them. If one is unset and an unknown name is within two edits of it, ignoring case, this
-/// returns an error. Any other unknown name that starts with `COUNTERPART_` is logged as a warning.
+/// without them. If one is unset and an unknown name resembles it, this returns an error. Any other
+/// unknown name that starts with `COUNTERPART_` is logged as a warning.
+///
+/// Ignoring case, two names resemble each other if they're within two edits, or only differ in
+/// `JWT_`, `OIDC_`, or `_PATH` for `_FILE`.
 ///
 /// A name is known if it's in `access_variables`, or belongs to one of the flags.
 pub fn check_variables<Flags: clap::Args>(
@@ -42,9 +45,9 @@ fn unknown_settings<'n>(
             continue;
         }
         let uppercase = name.to_ascii_uppercase();
-        let intended = access_variables.iter().find(|variable| {
-            strsim::osa_distance(&uppercase, variable) <= MAX_EDITS && is_unset(variable)
-        });
+        let intended = access_variables
+            .iter()
+            .find(|variable| resembles(&uppercase, variable) && is_unset(variable));
         if let Some(intended) = intended {
             mistakes.push(format!(
                 "unknown variable `{}` looks like `{intended}`, which restricts access and isn't \
@@ -57,6 +60,14 @@ fn unknown_settings<'n>(
     }
 
     if mistakes.is_empty() { Ok(unknown) } else { Err(InvalidSettings(mistakes)) }
+}
+
+/// Arbitrary extra words don't count, since Kubernetes sets `COUNTERPART_PROVIDER_BUNDLES_PORT` for
+/// a service of that name.
+fn resembles(name: &str, variable: &str) -> bool {
+    let normalize =
+        |name: &str| name.replace("_JWT_", "_").replace("_OIDC_", "_").replace("_PATH", "_FILE");
+    strsim::osa_distance(name, variable) <= MAX_EDITS || normalize(name) == normalize(variable)
 }
 
 fn has_variable(command: &Command, name: &str) -> bool {
@@ -88,6 +99,8 @@ mod tests {
             "COUNTERPART_REQIURED_CLIAM",
             "COUNTERPAT_REQUIRED_CLAIM",
             "counterpart_required_claim",
+            "COUNTERPART_JWT_REQUIRED_CLAIM",
+            "COUNTERPART_OIDC_REQUIRED_CLAIM",
         ] {
             let expected = format!(
                 "unknown variable `{name}` looks like `{CLAIM}`, which restricts access and isn't \

@@ -4,8 +4,8 @@
 //! changed. The references in the value follow the digest, since they decide the order of changes.
 //!
 //! *Suspected* secrets are strings with a secret's name, such as `password`, and passwords in URLs.
-//! They're hidden in output but stored as they are, since replacing stored values with digests would
-//! delete the state's history. They must not affect anything that's compared or digested.
+//! They're hidden in output but stored as they are, since replacing stored values with digests
+//! would delete the state's history. They must not affect anything that's compared or digested.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -36,7 +36,7 @@ pub(crate) struct Secrets {
     known: Mutex<BTreeMap<String, Option<Value>>>,
     /// The strings that have a secret's name.
     suspected: Mutex<BTreeSet<String>>,
-    /// The addresses of parts of resources. They stay readable even if they contain a secret's text.
+    /// The addresses of parts of resources. They stay readable even if they contain a secret.
     addresses: Mutex<BTreeSet<String>>,
 }
 
@@ -144,8 +144,8 @@ impl Secrets {
         replace_ranges(text, ranges, MASK)
     }
 
-    /// Only hides sealed values, for a text whose digest is in saved plans. Hiding more or less would
-    /// make those stale, so pass the result to [`redact_known`](Self::redact_known) to print it.
+    /// Only hides sealed values, for a text whose digest is in saved plans. Hiding more or less
+    /// would make those stale, so [redact the result again](Self::redact_known) to print it.
     pub(crate) fn redact_sealed(&self, text: &str) -> String {
         self.redact_replaced(replace_ranges(text, self.find(text, &BTreeSet::new()), MASK))
     }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_clients::console::printable;
+use counterpart_clients::console::{AllowedLosses, printable};
 use counterpart_formats::redaction::{self, secret_forms};
 use counterpart_plugin_launcher::redact;
 use counterpart_secret_names::MIN_SECRET;
@@ -24,6 +24,8 @@ pub(crate) struct Secrets {
     forms: BTreeSet<String>,
     /// The secrets' lines, for [`Self::for_saved_plan`].
     lines: BTreeSet<String>,
+    /// The texts from [`Self::allow_loss_flags`].
+    flags: BTreeSet<String>,
 }
 
 impl Secrets {
@@ -39,6 +41,14 @@ impl Secrets {
         }
     }
 
+    /// Returns the `--allow-loss` flags for these resources. They're never redacted, since the user
+    /// has to pass them back.
+    pub(crate) fn allow_loss_flags(&mut self, resources: &[impl AsRef<str>]) -> String {
+        let flags = AllowedLosses::flags_for(resources);
+        self.flags.insert(flags.clone());
+        flags
+    }
+
     /// Makes free text safe for a terminal: on one line of limited length, without escape sequences
     /// and secrets.
     pub(crate) fn printable(&self, text: &str) -> String {
@@ -48,7 +58,7 @@ impl Secrets {
 
     pub(crate) fn printable_in_full(&self, text: &str) -> String {
         // Control characters first: they could be inside a secret.
-        remove(&printable(text, usize::MAX), &self.forms)
+        self.redact_text(&printable(text, usize::MAX))
     }
 
     /// Redacts a resource or property name for a saved plan. `apply` compares these names with the
@@ -67,8 +77,18 @@ impl Secrets {
     pub(crate) fn clean(&self, object: &mut Json) {
         for name in FREE_TEXT {
             if let Some(Json::String(text)) = object.get_mut(name) {
-                *text = remove(text, &self.forms);
+                *text = self.redact_text(text);
             }
+        }
+    }
+
+    fn redact_text(&self, text: &str) -> String {
+        let found = self.flags.iter().filter_map(|flags| Some((flags, text.split_once(flags)?)));
+        match found.max_by_key(|(flags, _)| flags.len()) {
+            Some((flags, (before, after))) => {
+                format!("{}{flags}{}", remove(before, &self.forms), remove(after, &self.forms))
+            }
+            None => remove(text, &self.forms),
         }
     }
 }
@@ -112,6 +132,16 @@ mod tests {
             line,
             json!({"message": "[redacted]\n", "id": "hunter2-1", "value": {"message": "token=1"}})
         );
+    }
+
+    #[test]
+    fn advised_flags_are_not_redacted() {
+        let mut secrets = Secrets::default();
+        secrets.add("orders");
+        let flags = secrets.allow_loss_flags(&["data.orders"]);
+
+        let shown = secrets.printable(&format!("orders: pass `{flags}` for orders"));
+        assert_eq!(shown, "[redacted]: pass `--allow-loss data.orders` for [redacted]");
     }
 
     #[test]

@@ -15,9 +15,9 @@ pub fn has_invalid_prefix(public_paths: &str) -> bool {
 }
 
 /// Describes the mistake that [`has_invalid_prefix`] finds.
-pub const INVALID_PREFIX: &str = "a prefix in the `providers.kedge.faros.sh/public-paths` annotation \
-    contains `*`, `?`, `;` or whitespace, so it doesn't open the intended paths; list plain \
-    prefixes, such as `/hooks, /ws`";
+pub const INVALID_PREFIX: &str = "a prefix in the `providers.kedge.faros.sh/public-paths` \
+    annotation contains `*`, `?`, `;` or whitespace, so it doesn't open the intended paths; list \
+    plain prefixes, such as `/hooks, /ws`";
 
 #[cfg(test)]
 mod tests {

@@ -39,8 +39,8 @@ impl ConfiguredModules {
 
 /// Returns the directories that may hold the user's copy of a module.
 ///
-/// The `module` setting is relative to the working directory. But `destroy` only needs the snapshot,
-/// so it also works from the wrong one, and the config file's directory is then the likely base.
+/// The `module` setting is relative to the working directory. But `destroy` only needs the
+/// snapshot, so it also works from a wrong one, and the config file's directory is the best guess.
 pub(crate) fn module_directories(call: &Call, module: &Path) -> Vec<PathBuf> {
     let mut directories = vec![module.to_owned()];
     directories.extend(Requests::from_call(call).config_directory.map(|base| base.join(module)));

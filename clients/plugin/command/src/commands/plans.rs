@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use counterpart_clients::console::{Agreement, AllowedLosses, Failure, RiskFlags};
+use counterpart_clients::console::{Agreement, Failure, RiskFlags};
 use counterpart_grpc::Method;
 use plugin::method::{PLAN, PREVIEW, VALIDATE_CONFIG};
 use plugin::types::progress::Action;
@@ -154,7 +154,7 @@ async fn save(
     }
     let allowed = review.allowed_losses.addresses();
     if !allowed.is_empty() {
-        flags = format!("{flags} {}", AllowedLosses::flags_for(allowed));
+        flags = format!("{flags} {}", session.reporter.secrets().allow_loss_flags(allowed));
     }
     session.reporter.note(&format!(
         "note: run `apply {name} {}{flags}` to apply this plan without a confirmation prompt",

@@ -102,7 +102,7 @@ impl Review<'_> {
             let needed = match others {
                 Some(others) if others.is_empty() => Agreement::OnTerminal,
                 others => consent::judge(self.project, self.stack, flags, *risk)
-                    .map_err(|refusal| with_flags(refusal, others.as_deref()))?,
+                    .map_err(|refusal| with_flags(self.project, refusal, others.as_deref()))?,
             };
             agreement = agreement.max(needed);
         }
@@ -221,9 +221,9 @@ fn resources_at(risk: Risk, preview: &Preview) -> Option<Vec<&str>> {
     (!names.is_empty()).then_some(names)
 }
 
-fn with_flags(refusal: Failure, resources: Option<&[&str]>) -> Failure {
+fn with_flags(project: &Project, refusal: Failure, resources: Option<&[&str]>) -> Failure {
     let Some(resources) = resources else { return refusal };
-    let flags = AllowedLosses::flags_for(resources);
+    let flags = project.host.reporter.secrets().allow_loss_flags(resources);
     Failure::work(format!("{refusal}\nto accept only this loss, pass `{flags}`"))
 }
 

@@ -321,7 +321,7 @@ fn settings_are_checked_and_commands_run_without_showing_secrets() {
     project.configure("{}", &json!({"module": "module", "variables": {"wrod": PASSWORD}}));
     project.refuse(
         &["validate"],
-        &["counterpart.yaml:6:", "variable `wrod`", "variable `word`", "variable `size`"],
+        &["counterpart.yaml:5:", "variable `wrod`", "variable `word`", "variable `size`"],
     );
     project.write("size.tf", "");
 

@@ -37,7 +37,7 @@ fn imports(path: &Path, depth: usize) -> Vec<String> {
 
     let relative = "super::".repeat(depth);
     let module = |path: &str| {
-        let rest = path.strip_prefix("crate::http::campaign::").or(path.strip_prefix(&relative))?;
+        let rest = path.strip_prefix("crate::campaign::").or(path.strip_prefix(&relative))?;
         LAYERS.into_iter().find(|layer| rest.split(':').next() == Some(*layer)).map(str::to_owned)
     };
     paths.filter_map(module).collect()
@@ -45,7 +45,7 @@ fn imports(path: &Path, depth: usize) -> Vec<String> {
 
 #[test]
 fn no_import_runs_upward() {
-    let campaign = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/http/campaign");
+    let campaign = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/campaign");
     for entry in fs::read_dir(campaign).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();

@@ -8,6 +8,7 @@ use std::io::{IsTerminal, Write};
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, Severity};
+use serde_json::json;
 
 use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
@@ -128,10 +129,8 @@ fn print_changes(found: &Changes, format: Format) {
     match format {
         Format::Text => eprint!("{}", changes(found)),
         Format::Json => found.notes.iter().for_each(|note| {
-            anstream::println!(
-                "{}",
-                render::json_object(&[("since", &found.since), ("change", note)])
-            );
+            // `json!` would sort the keys.
+            anstream::println!(r#"{{"since":{},"change":{}}}"#, json!(found.since), json!(note));
         }),
         Format::Github => {
             let lines = changes(found).lines().map(str::to_owned).collect();

@@ -114,7 +114,7 @@ impl Diagnostic {
     }
 
     /// The code, the primary position and the message, which identify a diagnostic in one run.
-    pub(crate) fn key(&self) -> (&'static str, Option<Span>, &str) {
+    pub fn key(&self) -> (&'static str, Option<Span>, &str) {
         (self.code.id, self.labels.first().map(|label| label.span), &self.message)
     }
 }

@@ -1,4 +1,4 @@
-//! Diagnostics with stable codes and source locations, rendered as text or JSON.
+//! Diagnostics with stable codes and source locations, rendered as text.
 //!
 //! Each generator stage adds what it finds to [`Diagnostics`] and continues, so that a single run
 //! reports every problem in a document. [`codes`] lists and explains each kind of diagnostic, and

@@ -21,12 +21,18 @@ pub fn nearest_name<'c>(
     candidates: impl IntoIterator<Item = &'c str>,
 ) -> Option<&'c str> {
     let wanted = fold(written)?;
-    let enough = wanted.len() / 3;
+    let length = wanted.chars().count();
+    let most_edits = length / 3;
     candidates
         .into_iter()
         .take(MOST_NAMES)
-        .filter_map(|candidate| Some((distance(&wanted, &fold(candidate)?, enough)?, candidate)))
-        .min_by_key(|(distance, _)| *distance)
+        .filter_map(|candidate| {
+            let folded = fold(candidate)?;
+            let could_be_near = folded.chars().count().abs_diff(length) <= most_edits;
+            could_be_near.then(|| (strsim::osa_distance(&wanted, &folded), candidate))
+        })
+        .filter(|(edits, _)| *edits <= most_edits)
+        .min_by_key(|(edits, _)| *edits)
         .map(|(_, candidate)| candidate)
 }
 
@@ -55,46 +61,18 @@ pub fn invisible_character(text: &str) -> Option<String> {
     })
 }
 
-fn fold(name: &str) -> Option<Vec<char>> {
+fn fold(name: &str) -> Option<String> {
     let plain = name
         .chars()
         .filter(|character| !matches!(character, '-' | '_'))
         .flat_map(char::to_lowercase);
-    let plain: Vec<char> = plain.take(LONGEST + 1).collect();
-    (1..=LONGEST).contains(&plain.len()).then_some(plain)
-}
-
-/// The Damerau-Levenshtein distance (edits are: replace, insert, delete, swap neighbours), if it is
-/// at most `most`.
-fn distance(wanted: &[char], candidate: &[char], most: usize) -> Option<usize> {
-    if wanted.len().abs_diff(candidate.len()) > most {
-        return None;
-    }
-    let mut previous: Vec<usize> = (0..=candidate.len()).collect();
-    let mut before = previous.clone();
-    for (row, letter) in wanted.iter().enumerate() {
-        let mut current = Vec::with_capacity(previous.len());
-        current.push(row + 1);
-        for (column, other) in candidate.iter().enumerate() {
-            let at =
-                |line: &[usize], column: usize| line.get(column).copied().unwrap_or(usize::MAX - 1);
-            let replaced = at(&previous, column) + usize::from(letter != other);
-            let changed =
-                (at(&previous, column + 1) + 1).min(at(&current, column) + 1).min(replaced);
-            let swapped = row > 0
-                && column > 0
-                && wanted.get(row - 1) == Some(other)
-                && candidate.get(column - 1) == Some(letter);
-            current.push(if swapped { changed.min(at(&before, column - 1) + 1) } else { changed });
-        }
-        before = std::mem::replace(&mut previous, current);
-    }
-    previous.last().copied().filter(|distance| *distance <= most)
+    let plain: String = plain.take(LONGEST + 1).collect();
+    (1..=LONGEST).contains(&plain.chars().count()).then_some(plain)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{distance, fold, nearest_name};
+    use super::nearest_name;
 
     #[test]
     fn near_and_far() {
@@ -117,14 +95,5 @@ mod tests {
             assert_eq!(nearest_name(written, known), meant, "{written}");
         }
         assert_eq!(nearest_name(&"a".repeat(100), [&*"a".repeat(100)]), None);
-    }
-
-    #[test]
-    fn distances() {
-        let distance_of = |left, right, most| distance(&fold(left)?, &fold(right)?, most);
-        assert_eq!(distance_of("kitten", "sitting", 3), Some(3));
-        assert_eq!(distance_of("kitten", "sitting", 2), None);
-        assert_eq!(distance_of("same", "S-a_me", 0), Some(0));
-        assert_eq!(distance_of("ab", "ba", 1), Some(1));
     }
 }

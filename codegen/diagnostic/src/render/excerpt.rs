@@ -1,4 +1,7 @@
 //! Source excerpts with marks below the lines.
+//!
+//! `annotate-snippets` doesn't suit minified documents: it prints everything between two labels on
+//! one line, which can be most of the file.
 
 use super::line::ShownLine;
 use super::{Role, Style, escape};

@@ -1,14 +1,12 @@
-//! Renders diagnostics as text or JSON.
+//! Renders diagnostics as text.
 
 mod actions;
 mod causes;
 mod excerpt;
-mod json;
 mod line;
 mod losses;
 mod text;
 
-pub use json::{json, json_line, json_object};
 pub use losses::{loss_report, missing_operations, without_losses};
 pub use text::{summary, text, text_of};
 

@@ -1,6 +1,6 @@
-//! Tests for the text and JSON output.
+//! Tests for the text output.
 
-use counterpart_diagnostic::render::{Style, json, json_line, summary, text, text_of};
+use counterpart_diagnostic::render::{Style, summary, text, text_of};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use insta::assert_snapshot;
 
@@ -264,25 +264,6 @@ fn control_characters_are_escaped() {
       = help: \u{2066}help
     "#);
     assert!(text.chars().all(|found| found == '\n' || !found.is_control()));
-    let line = json_line(&diagnostic, &sources);
-    assert!(line.chars().all(|found| !found.is_control()));
-}
-
-#[test]
-fn json_is_one_object_per_line() {
-    let mut sources = Sources::default();
-    let source = sources.add("openapi.yaml", "ü: \"x\"\nb: 2\n");
-    let diagnostic = Diagnostic::error(CODE, "`\"x\"` is \\ wrong\n")
-        .at(Span::new(source, 4, 7), "here")
-        .at(Span::new(source, 8, 9), "\u{1f600}\u{1b}")
-        .note("a note")
-        .help("some help");
-    let line = json_line(&diagnostic, &sources);
-    assert_snapshot!(line, @r#"{"code":"CP1001","severity":"error","message":"`\"x\"` is \\ wrong\n","file":"openapi.yaml","line":1,"column":4,"end_line":1,"end_column":7,"labels":[{"text":"here","file":"openapi.yaml","line":1,"column":4,"end_line":1,"end_column":7},{"text":"😀\u001b","file":"openapi.yaml","line":2,"column":1,"end_line":2,"end_column":2}],"notes":["a note"],"help":"some help"}"#);
-    let value: serde_json::Value = serde_json::from_str(&line).unwrap();
-    assert_eq!(value["message"], "`\"x\"` is \\ wrong\n");
-    assert_eq!(value["labels"][1]["text"], "\u{1f600}\u{1b}");
-    assert_snapshot!(json_line(&Diagnostic::unsupported(CODE, "no place"), &sources), @r#"{"code":"CP1001","severity":"unsupported","message":"no place","file":null,"line":null,"column":null,"end_line":null,"end_column":null,"labels":[],"notes":[],"help":null}"#);
 }
 
 #[test]
@@ -309,28 +290,27 @@ fn positions_in_a_long_line_are_found() {
     }
 }
 
-/// A diagnostic for each of this number of lines, as text and as JSON.
-fn repeated(lines: u32, make: impl Fn(u32) -> Diagnostic) -> (String, String) {
+/// A diagnostic for each of this number of lines, as text.
+fn repeated(lines: u32, make: impl Fn(u32) -> Diagnostic) -> String {
     let mut sources = Sources::default();
     let source = sources.add("openapi.yaml", "a\n".repeat(100));
     let mut diagnostics = Diagnostics::default();
     (0..lines).for_each(|line| {
         diagnostics.push(make(line).at(Span::new(source, 2 * line, 2 * line + 1), "ignored"));
     });
-    (text(&diagnostics, &sources, Style::Plain), json(&diagnostics, &sources))
+    text(&diagnostics, &sources, Style::Plain)
 }
 
 #[test]
-fn a_cause_is_printed_once_for_every_code_and_json_has_all_places() {
+fn a_cause_is_printed_once_for_every_code() {
     for code in codes::all() {
-        let (printed, lines) = repeated(60, |_| Diagnostic::skipped(code, "`a` is wrong"));
+        let printed = repeated(60, |_| Diagnostic::skipped(code, "`a` is wrong"));
         assert_eq!(
             (printed.matches(code.id).count(), printed.matches("also here").count()),
             (1, 2),
             "{printed}"
         );
         assert!(printed.contains("note: and 57 more places"), "{printed}");
-        assert_eq!(lines.lines().count(), 60);
     }
 }
 
@@ -338,14 +318,14 @@ fn a_cause_is_printed_once_for_every_code_and_json_has_all_places() {
 fn only_many_harmless_messages_are_merged_despite_their_names() {
     let message = |line: u32| format!("`a{line}` is wrong");
     assert_eq!(
-        repeated(10, |line| Diagnostic::warning(CODE, message(line))).0.matches(CODE.id).count(),
+        repeated(10, |line| Diagnostic::warning(CODE, message(line))).matches(CODE.id).count(),
         10
     );
     assert_eq!(
-        repeated(11, |line| Diagnostic::skipped(CODE, message(line))).0.matches(CODE.id).count(),
+        repeated(11, |line| Diagnostic::skipped(CODE, message(line))).matches(CODE.id).count(),
         11
     );
-    let (printed, _) = repeated(11, |line| Diagnostic::warning(CODE, message(line)));
+    let printed = repeated(11, |line| Diagnostic::warning(CODE, message(line)));
     assert_eq!(printed.matches(CODE.id).count(), 1, "{printed}");
     assert!(
         printed.contains("- `a2` is wrong") && printed.contains("and 8 more with other names"),

@@ -1,5 +1,7 @@
 //! Prints diagnostics in the format that `--format` selects.
 
+mod json;
+
 use counterpart_build::config::Unreadable;
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostics, Sources};
@@ -30,7 +32,7 @@ pub(crate) fn print_diagnostics(
         Format::Text => {
             print_verbatim(&shown(&render::text(diagnostics, sources, Style::Coloured)));
         }
-        Format::Json => anstream::print!("{}", shown(&render::json(diagnostics, sources))),
+        Format::Json => anstream::print!("{}", shown(&json::lines(diagnostics, sources))),
         Format::Github => {
             for diagnostic in diagnostics {
                 let mut annotation = Annotation::of_diagnostic(diagnostic, sources);

@@ -1,6 +1,6 @@
 //! Extracts the values from a secret that contains JSON.
 //!
-//! This crate has no dependencies, and the structure doesn't matter here, so only tokens are read.
+//! The structure doesn't matter here, so only tokens are read.
 
 /// Returns the strings and numbers in a JSON object or array, without the property names. Returns
 /// `None` if the text isn't made of JSON tokens.

@@ -9,6 +9,7 @@ use chrono::{DateTime, SecondsFormat, TimeDelta};
 use counterpart_formats::cel::is_refused_by_go;
 use counterpart_formats::go_url::{self, Url};
 use counterpart_formats::{go_duration, kubernetes, re2};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 use super::library;
 use super::program::ENVIRONMENT;
@@ -24,6 +25,19 @@ pub(super) const ADDED: &str = "isSorted sum min max url isURL getScheme getHost
 pub(super) const CORRECTED: &str = "bool double duration string timestamp uint matches indexOf \
     lastIndexOf getFullYear getMonth getDate getDayOfMonth getDayOfWeek getDayOfYear getHours \
     getMinutes";
+
+/// The ASCII characters that `getEscapedPath` encodes, as Go's `net/url` does.
+const ESCAPED_IN_PATH: &AsciiSet = &CONTROLS
+    .add(b' ')
+    .add(b'"')
+    .add(b'<')
+    .add(b'>')
+    .add(b'\\')
+    .add(b'^')
+    .add(b'`')
+    .add(b'{')
+    .add(b'|')
+    .add(b'}');
 
 /// The times that CEL has, from the year 1 to 9999.
 const UNIX_TIMES: std::ops::Range<i64> = -62_135_596_800..253_402_300_800;
@@ -175,21 +189,13 @@ fn part_of_url(name: &str, url: &Url<'_>) -> Option<Value> {
         "getHost" => url.host.into(),
         "getHostname" => url.hostname.into(),
         "getPort" => url.port.into(),
-        "getEscapedPath" => url.path.bytes().map(escape_in_path).collect::<String>().into(),
+        "getEscapedPath" => utf8_percent_encode(&url.path, ESCAPED_IN_PATH).to_string().into(),
         "getQuery" => {
             let parsed = library::call("url", false, &[format!("/?{}", url.query).into()]).ok()?;
             library::call(name, true, &[parsed]).ok()?
         }
         _ => return None,
     })
-}
-
-fn escape_in_path(byte: u8) -> String {
-    if byte.is_ascii_graphic() && !b"\"<>\\^`{|}".contains(&byte) {
-        char::from(byte).into()
-    } else {
-        format!("%{byte:02X}")
-    }
 }
 
 fn invalid_arguments(function: &str) -> ExecutionError {

@@ -58,25 +58,6 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     requests.arg("--chart").arg(target().join("requests.svg"));
     run_command(requests.args(quick))?;
 
-    match arguments.corpus().and_then(|folder| folder.canonicalize().ok()) {
-        Some(corpus) => {
-            let selection = [
-                "--package",
-                "counterpart-cost",
-                "--features",
-                "corpus",
-                "--bin",
-                "counterpart-cost-corpus",
-            ];
-            run_command(program(&selection, arguments).env("COUNTERPART_COST_CORPUS", corpus))?;
-        }
-        None => {
-            println!(
-                "\nbodies and routes of public documents are not measured without --corpus or COUNTERPART_CORPUS"
-            );
-        }
-    }
-
     println!();
     run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))
 }

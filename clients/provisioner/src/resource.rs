@@ -90,6 +90,5 @@ impl fmt::Display for ResourceKey {
 pub(crate) fn digest(value: &Value) -> String {
     let mut value = value.clone();
     value.sort_all_objects();
-    let bytes = Sha256::digest(value.to_string());
-    bytes.iter().fold(String::new(), |digits, byte| digits + &format!("{byte:02x}"))
+    hex::encode(Sha256::digest(value.to_string()))
 }

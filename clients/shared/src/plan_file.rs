@@ -18,8 +18,8 @@ pub trait PlanFile: Serialize + DeserializeOwned {
 pub fn read<P: PlanFile>(path: &Path) -> Result<P, String> {
     let name = path.display();
     let bytes = fs::read(path).map_err(|error| format!("failed to read `{name}`: {error}"))?;
-    let json = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
-    let plan = serde_json::from_slice(json).ok().filter(P::has_known_format);
+    let text = counterpart_files::decode_text(&bytes).ok();
+    let plan = text.and_then(|text| serde_json::from_str(&text).ok()).filter(P::has_known_format);
     plan.ok_or_else(|| format!("`{name}` is not a plan saved by `plan --out`"))
 }
 

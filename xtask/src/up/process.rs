@@ -31,11 +31,8 @@ pub(super) fn signal(server: &Child, signal: Signal) {
 /// Random hexadecimal digits, which need no quoting in a shell.
 pub(super) fn random(length: usize) -> Outcome<String> {
     let mut bytes = vec![0; length];
-    let fault = |error: std::io::Error| format!("/dev/urandom cannot be read: {error}");
-    fs::File::open("/dev/urandom")
-        .and_then(|mut file| file.read_exact(&mut bytes))
-        .map_err(fault)?;
-    Ok(bytes.iter().fold(String::new(), |text, byte| text + &format!("{byte:02x}")))
+    getrandom::fill(&mut bytes).map_err(|error| format!("failed to get random bytes: {error}"))?;
+    Ok(hex::encode(bytes))
 }
 
 /// The status of a GET request, or `None` if the server does not respond.

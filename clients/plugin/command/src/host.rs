@@ -49,23 +49,22 @@ impl Host {
 
     /// Reads the configuration.
     pub(crate) fn project(self) -> Result<Project, Failure> {
-        let mut text = String::new();
-        let read = File::open(&self.file)
-            .and_then(|file| file.take(MAX_SIZE + 1).read_to_string(&mut text));
         let path = self.file.display();
-        match read {
-            Err(error) => {
-                return Err(Failure::usage(format!(
-                    "failed to read the configuration file `{path}`: {error}"
-                )));
-            }
-            Ok(_) if text.len() as u64 > MAX_SIZE => {
-                return Err(Failure::usage(format!(
-                    "the configuration file `{path}` is larger than 1 MiB"
-                )));
-            }
-            Ok(_) => {}
+        let unreadable = |error: std::io::Error| {
+            Failure::usage(format!("failed to read the configuration file `{path}`: {error}"))
+        };
+
+        let mut bytes = Vec::new();
+        let size = File::open(&self.file)
+            .and_then(|file| file.take(MAX_SIZE + 1).read_to_end(&mut bytes))
+            .map_err(unreadable)?;
+        if size as u64 > MAX_SIZE {
+            return Err(Failure::usage(format!(
+                "the configuration file `{path}` is larger than 1 MiB"
+            )));
         }
+
+        let text = counterpart_files::decode_text(&bytes).map_err(unreadable)?;
         match Configuration::read(&text) {
             Ok(configuration) => Ok(Project { host: self, configuration }),
             Err(problems) => Err(self.invalid(&problems)),

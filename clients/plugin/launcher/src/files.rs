@@ -15,25 +15,14 @@ pub(crate) fn read_small_file(path: &Path) -> io::Result<String> {
     read_text(File::open(path)?)
 }
 
-/// Reads at most 1 MiB of UTF-8, or of UTF-16 with a byte order mark, which PowerShell writes.
+/// Reads at most 1 MiB of text.
 pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
     let mut bytes = Vec::new();
     source.take(MAX_TEXT_SIZE + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > MAX_TEXT_SIZE {
         return Err(io::Error::other("larger than 1 MiB"));
     }
-    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| match bytes.as_chunks() {
-        (pairs, []) => {
-            char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect()
-        }
-        _ => None,
-    };
-    let text: Option<String> = match bytes.as_slice() {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(str::to_owned),
-    };
-    text.ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "not valid UTF-8"))
+    counterpart_files::decode_text(&bytes)
 }
 
 /// Treats a file that does not exist as removed.

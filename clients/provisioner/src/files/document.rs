@@ -187,8 +187,7 @@ fn read_text(path: &Path) -> io::Result<String> {
     {
         return Err(io::Error::other(format!("it is larger than {} MiB", MAX_FILE_BYTES >> 20)));
     }
-    let text = String::from_utf8(bytes).map_err(|_| io::Error::other("it is not valid UTF-8"))?;
-    Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
+    counterpart_files::decode_text(&bytes)
 }
 
 fn depends_on_text(error: &ValidationError<'_>) -> bool {

@@ -1,8 +1,7 @@
 //! Copies of an application's data, and of its stack's state.
 
-use std::fs::{DirBuilder, File};
+use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Read, Write};
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
@@ -74,7 +73,7 @@ impl Backups {
         state: &StackState,
         expires_at: Option<SystemTime>,
     ) -> io::Result<BackupItem> {
-        DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
+        counterpart_files::create_private_directory(&self.folder)?;
         let id = Uuid::new_v4();
         let is_folder = class == DataClass::Database && state.command.is_some();
         write_durably(&self.content(id), 0o600, |file| match class {

@@ -4,9 +4,9 @@
 //! `data`. The old data is deleted only after the application has started with the new data, so
 //! that one complete folder exists at any time.
 
-use std::fs::{self, DirBuilder, File, Permissions};
+use std::fs::{self, File, Permissions};
 use std::io::{self, Read, Write};
-use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use crate::site::Site;
@@ -42,7 +42,7 @@ impl Site {
     pub(crate) fn stage_data(&self, from: impl Read) -> io::Result<()> {
         let new = self.new_data();
         remove_folder(&new)?;
-        DirBuilder::new().mode(0o700).create(&new)?;
+        counterpart_files::create_private_directory(&new)?;
         let mut archive = tar::Archive::new(from);
         archive.set_preserve_permissions(true);
         let sync = |path: &Path| File::open(path)?.sync_all();

@@ -1,9 +1,8 @@
 //! The files of an application. Its provider and the application share them.
 
 use std::collections::BTreeMap;
-use std::fs::{DirBuilder, File, OpenOptions};
+use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
@@ -72,14 +71,14 @@ impl Site {
     pub(crate) fn create(&self, state: &StackState) -> io::Result<()> {
         self.claim(state)?;
         if state.command.is_some() {
-            return DirBuilder::new().recursive(true).mode(0o700).create(self.data());
+            return counterpart_files::create_private_directory(&self.data());
         }
         OpenOptions::new().append(true).create(true).open(self.database())?.sync_all()
     }
 
     /// Creates the folder, and records its owner before there is any data.
     pub(crate) fn claim(&self, state: &StackState) -> io::Result<()> {
-        DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
+        counterpart_files::create_private_directory(&self.folder)?;
         OpenOptions::new().append(true).create(true).open(self.log())?;
         write(&self.owner(), &state.owner)
     }

@@ -1,9 +1,8 @@
 //! The state of a stack, and its place on the machine.
 
 use std::fmt;
-use std::fs::{DirBuilder, File};
+use std::fs::File;
 use std::io;
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 use counterpart_plugin_sdk::problem::{Conflict, Invalid, Upstream};
@@ -122,7 +121,7 @@ impl Stack {
             retryable: true,
             ..Conflict::new(Outcome::NothingChanged, message)
         };
-        let created = DirBuilder::new().recursive(true).mode(0o700).create(&self.folder);
+        let created = counterpart_files::create_private_directory(&self.folder);
         let lock = created.and_then(|()| File::create(self.folder.join("operation.lock")));
         let lock =
             lock.map_err(|error| conflict(format!("the stack cannot be locked: {error}")))?;

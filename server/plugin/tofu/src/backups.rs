@@ -16,14 +16,15 @@ use tokio::task::block_in_place;
 use uuid::Uuid;
 
 use crate::failure::{failure, machine, unchanged};
-use crate::folder::{BACKUPS, create_private};
+use crate::folder::BACKUPS;
 use crate::stack::Stack;
 
 pub(crate) async fn create(
     stack: &mut Stack,
     command: &[String],
 ) -> Result<BackupItem, BackupError> {
-    let folder = folder(stack).and_then(|folder| create_private(&folder).map(|()| folder));
+    let folder = folder(stack)
+        .and_then(|folder| counterpart_files::create_private_directory(&folder).map(|()| folder));
     let file =
         folder.map_err(machine("create the folder for backups"))?.join(Uuid::now_v7().to_string());
     let created = match run(stack, command, &file).await {

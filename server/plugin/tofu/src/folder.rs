@@ -1,8 +1,7 @@
 //! The files of a stack on this machine.
 
-use std::fs::{self, DirBuilder, File, TryLockError};
+use std::fs::{self, File, TryLockError};
 use std::io;
-use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -92,10 +91,6 @@ impl Folder {
     }
 }
 
-pub(crate) fn create_private(folder: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder)
-}
-
 /// The folder for all stacks. A temporary one would not outlast the crash that it is needed for.
 fn root() -> io::Result<PathBuf> {
     let folder =
@@ -108,7 +103,7 @@ fn root() -> io::Result<PathBuf> {
 }
 
 async fn wait_for_lock(folder: &Path) -> io::Result<File> {
-    create_private(folder)?;
+    counterpart_files::create_private_directory(folder)?;
     // NFS locks only files that are open for writing.
     let lock = File::options().create(true).append(true).open(folder.join("lock"))?;
     let since = Instant::now();

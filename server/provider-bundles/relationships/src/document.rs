@@ -129,10 +129,8 @@ impl DocumentParser<'_> {
     }
 
     fn check_schema_file(&mut self, path: &str, line: usize) {
-        let compared = (self.read_file)(path).and_then(|text| {
-            self.compare_schema(text.trim_start_matches('\u{feff}'))
-                .map_err(|error| error.to_string())
-        });
+        let compared = (self.read_file)(path)
+            .and_then(|text| self.compare_schema(&text).map_err(|error| error.to_string()));
         if let Err(reason) = compared {
             self.error(line, format!("`{}`: {reason}", path.escape_debug()));
         }

@@ -30,14 +30,14 @@ impl RelationshipsText {
     pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
         Self::parse(
             path,
-            &std::fs::read_to_string(path).map_err(|error| Failure::in_file(path, &error))?,
+            &counterpart_files::read_text(path).map_err(|error| Failure::in_file(path, &error))?,
         )
     }
 
     pub(crate) fn parse(path: &Path, text: &str) -> Result<Self, Failure> {
         let folder = path.parent().unwrap_or(Path::new(""));
         let read_file = |name: &str| {
-            std::fs::read_to_string(folder.join(name)).map_err(|error| error.to_string())
+            counterpart_files::read_text(folder.join(name)).map_err(|error| error.to_string())
         };
         let lines = document::parse_lines(text, &*schema()?, &read_file)
             .map_err(|error| Failure::in_file(path, &with_encoded_subjects(error, text)))?;

@@ -119,7 +119,6 @@ fn read_authority(path: &Path) -> Result<Certificate, Error> {
 }
 
 fn read(path: &Path) -> Result<String, Error> {
-    let text = std::fs::read_to_string(path)
-        .map_err(|error| Error::new(format!("`{}`: {error}", path.display())))?;
-    Ok(text.trim_start_matches('\u{feff}').to_owned())
+    counterpart_files::read_text(path)
+        .map_err(|error| Error::new(format!("`{}`: {error}", path.display())))
 }

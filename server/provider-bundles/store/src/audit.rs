@@ -58,7 +58,7 @@ impl AuditHead {
 
     /// The hash in hexadecimal digits.
     pub fn hash_text(&self) -> String {
-        self.hash.map(|byte| format!("{byte:02x}")).concat()
+        hex::encode(self.hash)
     }
 }
 

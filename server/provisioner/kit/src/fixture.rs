@@ -100,7 +100,7 @@ impl Fixture {
 
     /// Reads a fixture from a YAML file.
     pub(crate) fn read(path: &Path) -> Result<Self, String> {
-        let text = std::fs::read_to_string(path)
+        let text = counterpart_files::read_text(path)
             .map_err(|error| format!("`{}`: {error}", path.display()))?;
         Self::parse(&text).map_err(|error| format!("`{}`: {error}", path.display()))
     }

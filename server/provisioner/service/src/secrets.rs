@@ -62,7 +62,7 @@ impl Secrets {
         let path = self.folder.join(name);
         match fs::read(&path).await {
             Ok(bytes) => Ok(match parse(&bytes) {
-                Ok(secret) => Stored::Usable(secret.to_owned()),
+                Ok(secret) => Stored::Usable(secret),
                 Err(fault) => Stored::Unusable(format!(
                     "the file `{}` {fault}; write a secret into it, or delete it to get a new one",
                     path.display()
@@ -86,9 +86,7 @@ impl Secrets {
             Stored::Usable(secret) => Ok(secret),
             Stored::Unusable(reason) => Err(Failure::new(reason)),
             Stored::Missing => {
-                let secret = random::<32>()?
-                    .iter()
-                    .fold(String::new(), |text, byte| text + &format!("{byte:02x}"));
+                let secret = hex::encode(random::<32>()?);
                 self.write(name, &secret)
                     .await
                     .map_err(|error| Failure::in_file(&self.folder, &error))?;
@@ -131,16 +129,16 @@ impl Secrets {
     }
 }
 
-/// Editors add a byte order mark and line ends, which are no part of the secret.
-fn parse(bytes: &[u8]) -> Result<&str, &'static str> {
-    let text = str::from_utf8(bytes).map_err(|_| "is not UTF-8")?;
-    let secret = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
+/// Editors add line ends, which are no part of the secret.
+fn parse(bytes: &[u8]) -> Result<String, &'static str> {
+    let text = counterpart_files::decode_text(bytes).map_err(|_| "is not UTF-8")?;
+    let secret = text.trim_end_matches(['\r', '\n']);
     if secret.trim().is_empty() {
         Err("is empty")
     } else if secret.contains(char::is_control) {
         Err("has several lines, or control characters")
     } else {
-        Ok(secret)
+        Ok(secret.to_owned())
     }
 }
 

@@ -1,6 +1,5 @@
 //! The resource that a call is about.
 
-use std::fmt::Write;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart::Uuid;
@@ -77,15 +76,10 @@ impl Target {
             hash.update(part.unwrap_or_default());
         }
         let readable = self.id.chars().take(20);
-        let mut name: String = readable
+        let name: String = readable
             .map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '_' })
             .collect();
-        name.push('_');
-        for byte in hash.finalize().iter().take(16) {
-            // Writing into a `String` cannot fail.
-            let _ = write!(name, "{byte:02x}");
-        }
-        name
+        format!("{name}_{}", hex::encode(&hash.finalize()[..16]))
     }
 
     /// Tells users what is happening, for example `waiting for the load balancer`. They see it

@@ -58,14 +58,14 @@ impl Token {
     fn read(path: &Path) -> Result<Self, String> {
         let invalid =
             |fault: &str| format!("the file in {VARIABLE}_FILE (--provisioner-token-file) {fault}");
-        let text = std::fs::read_to_string(path)
+        let text = counterpart_files::read_text(path)
             .map_err(|error| invalid(&format!("cannot be read: {error}")))?;
         Self::parse(&text).map_err(invalid)
     }
 
-    /// Editors add a byte order mark and line ends, which are no part of the token.
+    /// Editors add line ends, which are no part of the token.
     fn parse(text: &str) -> Result<Self, &'static str> {
-        match text.trim_start_matches('\u{feff}').trim() {
+        match text.trim() {
             "" => Err("is empty; generate a token with `openssl rand -hex 32`"),
             token if token.bytes().all(|byte| byte.is_ascii_graphic()) => {
                 Ok(Self(token.to_owned()))
@@ -87,7 +87,7 @@ mod tests {
 
     #[test]
     fn a_token_reads_the_same_however_it_was_saved() {
-        for text in ["a+b=", "a+b=\n", "\u{feff}a+b= \r\n\r\n"] {
+        for text in ["a+b=", "a+b=\n", "a+b= \r\n\r\n"] {
             assert_eq!(Token::parse(text).unwrap().expose(), "a+b=");
         }
         for text in ["", "\n", "a\nb", "Bearer a", "ä"] {

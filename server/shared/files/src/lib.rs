@@ -1,4 +1,4 @@
-//! Replaces files atomically and durably, and creates directories for secrets.
+//! Reads text files, replaces files atomically and durably, and creates directories for secrets.
 //!
 //! ```
 //! use std::io::Write;
@@ -20,6 +20,22 @@ use std::path::Path;
 /// A temporary file is named `.NAME.XXXXXX.partial`, so that concurrent writers don't share one.
 const RANDOM_LENGTH: usize = 6;
 const SUFFIX: &str = ".partial";
+
+/// Reads a file that a user wrote, with [`decode_text`].
+pub fn read_text(path: impl AsRef<Path>) -> io::Result<String> {
+    decode_text(&fs::read(path)?)
+}
+
+/// Decodes UTF-8, or UTF-16 with a byte order mark, which PowerShell writes. The mark is removed,
+/// and an invalid byte is an error.
+pub fn decode_text(bytes: &[u8]) -> io::Result<String> {
+    let (text, encoding, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+    if is_malformed {
+        let message = format!("not valid {}", encoding.name());
+        return Err(io::Error::new(ErrorKind::InvalidData, message));
+    }
+    Ok(text.into_owned())
+}
 
 /// Creates or replaces a file with whatever `write` writes.
 ///
@@ -116,6 +132,19 @@ mod tests {
         let mut names: Vec<_> = entries.map(|entry| entry.unwrap().file_name()).collect();
         names.sort();
         names
+    }
+
+    #[test]
+    fn text_is_decoded_by_its_byte_order_mark() {
+        let decoded = |bytes: &[u8]| decode_text(bytes).map_err(|error| error.to_string());
+
+        for bytes in
+            [&b"\xc3\xa9"[..], b"\xef\xbb\xbf\xc3\xa9", b"\xff\xfe\xe9\0", b"\xfe\xff\0\xe9"]
+        {
+            assert_eq!(decoded(bytes).unwrap(), "é");
+        }
+        assert_eq!(decoded(b"caf\xe9").unwrap_err(), "not valid UTF-8");
+        assert_eq!(decoded(b"\xff\xfea\0b").unwrap_err(), "not valid UTF-16LE");
     }
 
     #[test]

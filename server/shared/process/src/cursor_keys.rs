@@ -23,7 +23,8 @@ pub fn load(configured: Option<&Path>, database: &Path) -> Result<CursorKeys, Fa
 
 /// Reads an existing key file, and logs a warning if other users can access it.
 pub fn read(path: &Path) -> Result<CursorKeys, Failure> {
-    let text = std::fs::read_to_string(path).map_err(|error| Failure::in_file(path, &error))?;
+    let text =
+        counterpart_files::read_text(path).map_err(|error| Failure::in_file(path, &error))?;
     if std::fs::metadata(path).is_ok_and(|metadata| metadata.mode() & 0o077 != 0) {
         tracing::warn!(file = %path.display(), "other users have access to the cursor keys");
     }

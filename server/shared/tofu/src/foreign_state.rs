@@ -15,7 +15,8 @@ impl State {
     /// saves the output of a command, and explains what is wrong with any other file.
     pub fn from_foreign(bytes: &[u8]) -> Result<Self, Error> {
         let refusal = |reason: &str| Error::State(format!("the file {reason}"));
-        let text = decode(bytes).ok_or_else(|| refusal(&format!("is no text; {HOW_TO_GET}")))?;
+        let text = counterpart_files::decode_text(bytes)
+            .map_err(|_| refusal(&format!("is no text; {HOW_TO_GET}")))?;
         if text.trim().is_empty() {
             return Err(refusal(&format!("is empty; {HOW_TO_GET}")));
         }
@@ -51,18 +52,5 @@ fn mismatch(file: &Value) -> Option<String> {
              output of `tofu state pull`"
         )),
         _ => Some(format!("is no state of OpenTofu; {HOW_TO_GET}")),
-    }
-}
-
-fn decode(bytes: &[u8]) -> Option<String> {
-    let utf16 = |units: &[u8], read: fn([u8; 2]) -> u16| {
-        let (pairs, rest) = units.as_chunks();
-        let units: Vec<u16> = pairs.iter().copied().map(read).collect();
-        String::from_utf16(&units).ok().filter(|_| rest.is_empty())
-    };
-    match bytes {
-        [0xff, 0xfe, units @ ..] => utf16(units, u16::from_le_bytes),
-        [0xfe, 0xff, units @ ..] => utf16(units, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, text @ ..] | text => String::from_utf8(text.to_vec()).ok(),
     }
 }

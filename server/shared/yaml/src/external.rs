@@ -94,12 +94,12 @@ fn read_file(path: &Path) -> Result<String, String> {
     if read.map_err(|error| format!("cannot be read: {error}"))? as u64 > MAX_SIZE {
         return Err("is larger than 1 MiB".to_owned());
     }
-    // UTF-16 without a byte order mark can be valid UTF-8.
-    let text = String::from_utf8(bytes)
-        .ok()
-        .filter(|text| !text.contains('\0'))
-        .ok_or("is not valid UTF-8")?;
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let text = counterpart_files::decode_text(&bytes).map_err(|error| format!("is {error}"))?;
+    // No variable or argument can hold it.
+    if text.contains('\0') {
+        return Err("contains a null character; save it as UTF-8".to_owned());
+    }
+    let text = text.replace("\r\n", "\n");
     // An editor ends a password with a line end, but a key in several lines can need its last one.
     let line = text.trim_end_matches('\n');
     Ok(if line.contains('\n') { text } else { line.to_owned() })
@@ -117,8 +117,9 @@ mod tests {
             (b"\xef\xbb\xbfword\r\n\r\n", Ok("word")),
             (b" two words \n", Ok(" two words ")),
             (b"first\r\nsecond\r\n", Ok("first\nsecond\n")),
-            (b"\xff\xfew\0", Err("is not valid UTF-8")),
-            (b"w\0o\0", Err("is not valid UTF-8")),
+            (b"\xff\xfew\0", Ok("w")),
+            (b"caf\xe9", Err("is not valid UTF-8")),
+            (b"w\0o\0", Err("contains a null character; save it as UTF-8")),
             (&vec![b'x'; (1 << 20) + 1], Err("is larger than 1 MiB")),
         ] {
             std::fs::write(file.path(), content).unwrap();

@@ -2,7 +2,7 @@
 
 use std::ffi::{OsStr, OsString};
 use std::fmt;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use counterpart_files::directory;
 use counterpart_formats::ip_address::is_loopback;
@@ -51,15 +51,10 @@ impl Location {
         // The file itself may be a link to the latest build, which is not resolved.
         let file = directory(path).canonicalize().ok()?.join(path.file_name()?);
         let folder = folder.canonicalize().ok()?;
-        let (steps, rest) = folder
-            .ancestors()
-            .enumerate()
-            .find_map(|(steps, above)| Some((steps, file.strip_prefix(above).ok()?)))?;
-        if steps > 0 && path.is_absolute() {
+        if path.is_absolute() && !file.starts_with(&folder) {
             return path.to_str().map(str::to_owned);
         }
-        let relative: PathBuf =
-            std::iter::repeat_n(Component::ParentDir, steps).chain(rest.components()).collect();
+        let relative = pathdiff::diff_paths(file, folder)?;
         relative.into_os_string().into_string().ok()
     }
 

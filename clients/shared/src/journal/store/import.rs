@@ -49,12 +49,10 @@ pub enum ImportError {
 impl Export {
     /// Reads a document, and checks that it belongs to the program.
     pub fn parse(document: &[u8], program: &Program) -> Result<Self, ImportError> {
-        if document.starts_with(&[0xff, 0xfe]) || document.starts_with(&[0xfe, 0xff]) {
-            return Err(invalid("it is encoded in UTF-16; convert it to UTF-8"));
-        }
-        let document = document.strip_prefix("\u{feff}".as_bytes()).unwrap_or(document);
+        let text = counterpart_files::decode_text(document)
+            .map_err(|error| invalid(format!("it is {error}")))?;
         // The message of the parser could quote a secret.
-        let export: Self = serde_json::from_slice(document).map_err(|error| {
+        let export: Self = serde_json::from_str(&text).map_err(|error| {
             let problem = if error.is_eof() {
                 "it is truncated"
             } else {

@@ -85,7 +85,7 @@ impl SignInFlow {
             return Ok(Self(None));
         }
         if let Some(file) = &settings.oidc_client_secret_file {
-            parse_secret(file, std::fs::read_to_string(file))?;
+            parse_secret(file, std::fs::read(file))?;
         }
         let client_id = settings.oidc_client_id.as_ref().unwrap_or(&settings.expected.audience);
         // A credential plugin sends the ID token, whose audience is its client, and users must not
@@ -188,8 +188,8 @@ impl Registration {
             .set_auth_type(configuration.auth_type());
         let Some(file) = &self.secret_file else { return Ok(client) };
         // It is read each time, so that a new secret needs no restart.
-        let secret = parse_secret(file, tokio::fs::read_to_string(file).await)
-            .map_err(SignInError::Secret)?;
+        let secret =
+            parse_secret(file, tokio::fs::read(file).await).map_err(SignInError::Secret)?;
         Ok(client.set_client_secret(secret))
     }
 }
@@ -200,8 +200,9 @@ pub(crate) fn scopes(settings: &Settings) -> Vec<String> {
     std::iter::once("openid").chain(others).map(str::to_owned).collect()
 }
 
-fn parse_secret(file: &Path, content: std::io::Result<String>) -> Result<ClientSecret, Failure> {
-    match content.map_err(|error| Failure::in_file(file, &error))?.trim() {
+fn parse_secret(file: &Path, content: std::io::Result<Vec<u8>>) -> Result<ClientSecret, Failure> {
+    let text = content.and_then(|bytes| counterpart_files::decode_text(&bytes));
+    match text.map_err(|error| Failure::in_file(file, &error))?.trim() {
         "" => Err(Failure::new(format!("`{}`: the secret of the client is empty", file.display()))),
         secret => Ok(ClientSecret::new(secret.to_owned())),
     }

@@ -40,7 +40,7 @@ pub(super) fn read_sections(file: &str) -> Result<Vec<Section>, LineError> {
 
 /// A file that begins with `type:id` is no YAML mapping, where a space follows the colon.
 fn bare_lines(file: &str) -> Option<Section> {
-    let text = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let text = file.replace("\r\n", "\n").replace('\r', "\n");
     let first =
         text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with("//"))?;
     let (object_type, id) = first.split_once(':')?;

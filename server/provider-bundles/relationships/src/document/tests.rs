@@ -63,7 +63,7 @@ fn files_of_the_tools_of_spicedb_are_read() {
         "relationships: |-\n  folder:a own user:ada\n  folder:a own folder:b#own\n",
         "folder:a own user:ada\nfolder:a own folder:b#own\n",
         "folder:a own user:ada\rfolder:a own folder:b#own\r",
-        "\u{feff}// mine\r\nfolder:a#own@user:ada\r\n\r\nfolder:a\town\tfolder:b#own",
+        "// mine\r\nfolder:a#own@user:ada\r\n\r\nfolder:a\town\tfolder:b#own",
     ] {
         assert_eq!(
             read(text),
@@ -84,7 +84,7 @@ fn a_schema_file_is_compared_like_a_schema() {
         );
         lines.map(|lines| lines.len()).map_err(|error| error.to_string())
     };
-    assert_eq!(check(Ok(&format!("\u{feff}{}", SCHEMA.replace('\n', "\r\n")))), Ok(1));
+    assert_eq!(check(Ok(&SCHEMA.replace('\n', "\r\n"))), Ok(1));
     assert_eq!(check(Err("not found")), Err("line 2: `a.zed`: not found".into()));
     let differs = "line 2: `a.zed`: line 1: this schema differs from the one of the server";
     assert_eq!(check(Ok("definition user {}")), Err(differs.into()));

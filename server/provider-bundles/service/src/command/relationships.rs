@@ -306,8 +306,11 @@ fn read_relationships(file: &Path) -> Result<RelationshipsText, Failure> {
     if file != Path::new("-") {
         return RelationshipsText::read(file);
     }
-    let mut text = String::new();
-    std::io::stdin().read_to_string(&mut text).map_err(|error| Failure::in_file(file, &error))?;
+    let mut bytes = Vec::new();
+    let text = std::io::stdin()
+        .read_to_end(&mut bytes)
+        .and_then(|_| counterpart_files::decode_text(&bytes))
+        .map_err(|error| Failure::in_file(file, &error))?;
     if text.trim().is_empty() {
         return Err(Failure::new("standard input contains no relationships"));
     }

@@ -23,7 +23,7 @@ impl ConfigFlag {
     /// Reads the settings file. Without `--config`, nothing is set.
     pub fn read<T: Default + DeserializeOwned>(&self) -> Result<T, InvalidSettings> {
         let Some(path) = &self.config else { return Ok(T::default()) };
-        let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
+        let text = counterpart_files::read_text(path).map_err(|error| error.to_string());
         text.and_then(|text| parse_toml(&text))
             .map_err(|reason| InvalidSettings(vec![self.mistake(&reason)]))
     }

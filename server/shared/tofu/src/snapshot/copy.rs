@@ -130,11 +130,7 @@ pub(crate) fn has_modes(folder: &Path) -> bool {
 
 /// SHA-256 in hexadecimal.
 pub(crate) fn digest(content: &[u8]) -> String {
-    let mut text = String::new();
-    for byte in Sha256::digest(content).as_slice() {
-        text += &format!("{byte:02x}");
-    }
-    text
+    hex::encode(Sha256::digest(content))
 }
 
 /// The files of the root module that were copied into the folder of an instance.

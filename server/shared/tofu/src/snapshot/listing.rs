@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
 use std::fs;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use crate::error::{AtPath, Error};
 use crate::folder::LOCK;
@@ -166,25 +166,16 @@ pub(super) fn code_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().map(str::trim_start).filter(|line| !line.starts_with(['#', '/']))
 }
 
-/// Resolves `.` and `..`, so that `..` remains only at the start.
+/// Resolves `.` and `..`. The result is empty for the root module, which is how stored snapshots
+/// name it.
 pub(crate) fn normalize(path: &Path) -> PathBuf {
-    let mut normal = PathBuf::new();
-    for part in path.components().filter(|part| *part != Component::CurDir) {
-        if part == Component::ParentDir && normal.file_name().is_some() {
-            normal.pop();
-        } else {
-            normal.push(part);
-        }
-    }
-    normal
+    let normal = path_clean::clean(path);
+    if normal == Path::new(".") { PathBuf::new() } else { normal }
 }
 
 /// The way from one absolute path to another, such as `../scripts/run.sh`.
 pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
-    let mut levels = from.ancestors().enumerate();
-    let found = levels.find_map(|(level, above)| Some((level, to.strip_prefix(above).ok()?)));
-    let (level, rest) = found.unwrap_or((0, to));
-    Path::new(&"../".repeat(level)).join(rest)
+    pathdiff::diff_paths(to, from).unwrap_or_else(|| to.to_owned())
 }
 
 /// Reads what follows the word `source`: ` = "../network"`, or `": "../network"` in JSON.

@@ -101,7 +101,7 @@ impl Snapshot {
     /// Replaces the snapshot in a folder, and returns the place of the root module.
     fn unpack(&self, folder: &Path, layout: Layout) -> Result<PathBuf, Error> {
         let root = folder.join(ROOT);
-        DirBuilder::new().recursive(true).mode(0o700).create(&root).at(&root)?;
+        counterpart_files::create_private_directory(&root).at(&root)?;
 
         let list = folder.join(LIST);
         let unpacked = read_if_present(&list)?.unwrap_or_else(|| b"[]".to_vec());

@@ -99,7 +99,7 @@ fn password_files_are_checked() {
         (&b""[..], "is empty"),
         (b" \r\n", "is empty"),
         (b"Hunter2\nb", "several lines"),
-        (b"\xff\xfea\0", "UTF-8"),
+        (b"caf\xe9", "UTF-8"),
     ] {
         std::fs::write(scene.world.file(&file), bytes).unwrap();
         for text in [

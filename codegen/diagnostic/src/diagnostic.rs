@@ -27,6 +27,20 @@ impl std::fmt::Display for Severity {
     }
 }
 
+/// Who can't generate code from a contract that has a certain warning.
+///
+/// Stages report such a mistake as a warning, and still produce a model. It only becomes an error in
+/// the version that code is generated from, since published versions and old revisions can't be
+/// corrected.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ErrorFor {
+    /// Crates with a server. Clients of a third party's API aren't stopped.
+    Servers,
+    /// Crates with a server and SDKs, unless `accept` lists the code.
+    OwnersUnlessAccepted,
+    Everyone,
+}
+
 /// A span in a document, with a short description.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Label {
@@ -50,6 +64,8 @@ pub struct Diagnostic {
     pub notes: Vec<String>,
     /// How to fix the problem.
     pub help: Option<String>,
+    /// Who gets an error instead.
+    pub error_for: Option<ErrorFor>,
 }
 
 impl Diagnostic {
@@ -81,7 +97,15 @@ impl Diagnostic {
             labels: Vec::new(),
             notes: Vec::new(),
             help: None,
+            error_for: None,
         }
+    }
+
+    /// Makes this diagnostic an error for those who generate code from the contract.
+    #[must_use]
+    pub fn error_for(mut self, affected: ErrorFor) -> Self {
+        self.error_for = Some(affected);
+        self
     }
 
     /// Adds a label. The first one marks the primary position.

@@ -31,11 +31,13 @@ mod loss;
 pub mod render;
 mod source;
 mod suggest;
+mod text;
 
 pub use code::Code;
-pub use diagnostic::{Diagnostic, Diagnostics, Label, Losses, Severity};
+pub use diagnostic::{Diagnostic, Diagnostics, ErrorFor, Label, Losses, Severity};
 #[doc(hidden)]
 pub use hidden::is_hidden_path;
 pub use loss::{Loss, LossKind};
 pub use source::{Position, Source, SourceId, Sources, Span};
 pub use suggest::{invisible_character, nearest_name};
+pub use text::FileText;

@@ -2,7 +2,7 @@
 //!
 //! `language.rs` detects the language, and `openapi.rs`, `proto.rs` and `crd.rs` each read one.
 //! `dialect.rs` finds the OpenAPI version of a file that only has schemas. `former_rules.rs` has
-//! the 0.1 rules that `diff` falls back on.
+//! the 0.1 rules that `diff` falls back on. `strictness.rs` decides which warnings are errors.
 
 mod crd;
 pub(crate) mod dialect;
@@ -10,6 +10,7 @@ mod former_rules;
 mod language;
 pub(crate) mod openapi;
 mod proto;
+mod strictness;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -176,6 +177,7 @@ impl Reading {
             Language::Crd => crd::read(settings, subject, &mut self, progress)
                 .map(|definitions| Model::Crd(definitions.into())),
         };
+        strictness::raise_errors(settings, subject, &mut self.diagnostics);
         self
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn by_cause(diagnostics: &Diagnostics) -> Vec<Diagnostic> {
 
 /// All that a diagnostic says, without its positions and overlay actions.
 fn wording(diagnostic: &Diagnostic) -> String {
-    let Diagnostic { code, severity, message, labels, notes, help: _ } = diagnostic;
+    let Diagnostic { code, severity, message, labels, notes, .. } = diagnostic;
     let advice = diagnostic.advice();
     let labels: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
     format!("{code} {severity} {message:?} {labels:?} {notes:?} {advice:?}")

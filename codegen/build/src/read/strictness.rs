@@ -1,0 +1,33 @@
+//! Turns the warnings that are marked with [`ErrorFor`] into errors.
+//!
+//! Published versions, both sides of `diff` and a crate's copy of its document keep them as
+//! warnings: an earlier release has accepted those, and nobody can correct them.
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Severity};
+use counterpart_emit::Sides;
+
+use super::Subject;
+use crate::settings::Settings;
+
+pub(super) fn raise_errors(
+    settings: &Settings,
+    subject: Subject<'_>,
+    diagnostics: &mut Diagnostics,
+) {
+    let is_current = subject == Subject::Current;
+    let has_server =
+        settings.sides != Sides::Client && !settings.only_types && !settings.is_for_progenitor();
+
+    diagnostics.amend(|found| {
+        let is_accepted =
+            || settings.accepted.iter().any(|id| id.eq_ignore_ascii_case(found.code.id));
+        let is_error = match found.error_for? {
+            ErrorFor::Servers => is_current && has_server,
+            ErrorFor::OwnersUnlessAccepted => {
+                is_current && (has_server || settings.is_sdk) && !is_accepted()
+            }
+            ErrorFor::Everyone => is_current || subject == Subject::Tool,
+        };
+        is_error.then(|| Diagnostic { severity: Severity::Error, ..found.clone() })
+    });
+}

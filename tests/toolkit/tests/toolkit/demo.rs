@@ -1,10 +1,25 @@
-//! The first command of the README.
+//! The README's first screen, and `cargo xtask demo`.
 
 use std::process::Command;
 
 use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
+
+/// `readme.rs` runs the tutorial, so this keeps the excerpts tested too.
+#[test]
+fn the_first_screen_only_has_lines_from_the_tutorial() {
+    let readme = std::fs::read_to_string(root().join("README.md")).unwrap();
+    let (first_screen, rest) = readme.split_once("\n## ").unwrap();
+    let tutorial: Vec<&str> = rest.lines().map(str::trim).collect();
+
+    let excerpts = blocks(first_screen);
+    assert_eq!(excerpts.len(), 3);
+    for line in excerpts.iter().flat_map(|excerpt| excerpt.text.lines()) {
+        let line = line.trim().trim_start_matches("$ ");
+        assert!(line.starts_with(['#', '/']) || tutorial.contains(&line), "{line}");
+    }
+}
 
 #[test]
 fn it_shows_the_files_and_the_output_of_the_readme() {

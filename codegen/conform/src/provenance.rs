@@ -18,7 +18,7 @@ const MAX_SHOWN: usize = 200_000;
 /// Longer texts in responses are no names.
 const LONGEST_SHOWN: usize = 300;
 
-/// All texts are in the form of [`folded`].
+/// All texts are in the form of [`comparable`].
 #[derive(Debug, Default)]
 pub(crate) struct Provenance {
     /// Examples and defaults.
@@ -37,7 +37,7 @@ impl Provenance {
         let mut supplied = HashSet::new();
         for example in hints.all_examples() {
             visit_scalars("", example, &mut |_, value| {
-                supplied.extend(scalar(value).as_deref().map(folded));
+                supplied.extend(scalar(value).as_deref().map(comparable));
             });
         }
         let parameters = contract.operations.iter().flat_map(|operation| &operation.parameters);
@@ -45,7 +45,7 @@ impl Provenance {
         let presences = parameters
             .map(|parameter| &parameter.presence)
             .chain(members.map(|member| &member.presence));
-        supplied.extend(presences.filter_map(default_text).map(folded));
+        supplied.extend(presences.filter_map(default_text).map(comparable));
         Self { supplied, ..Self::default() }
     }
 
@@ -53,7 +53,7 @@ impl Provenance {
         visit_scalars("", body, &mut |name, value| {
             let text = scalar(value)
                 .filter(|text| text.len() <= LONGEST_SHOWN && (value.is_string() || is_id(name)));
-            let Some(text) = text.as_deref().map(folded) else { return };
+            let Some(text) = text.as_deref().map(comparable) else { return };
             if self.shown.len() < MAX_SHOWN
                 && !self.written.contains(&text)
                 && !self.own_ids.contains(&text)
@@ -66,34 +66,34 @@ impl Provenance {
     /// A response that repeats this value does not show existing data.
     pub(crate) fn note_written(&mut self, value: &Value) {
         visit_scalars("", value, &mut |_, value| {
-            self.written.extend(scalar(value).as_deref().map(folded));
+            self.written.extend(scalar(value).as_deref().map(comparable));
         });
     }
 
     /// The server has a resource with this name.
     pub(crate) fn note_taken(&mut self, name: &str) {
-        self.replacements.remove(&folded(name));
-        self.shown.insert(folded(name));
+        self.replacements.remove(&comparable(name));
+        self.shown.insert(comparable(name));
     }
 
     pub(crate) fn note_replacement(&mut self, text: &str) {
-        self.replacements.insert(folded(text));
+        self.replacements.insert(comparable(text));
     }
 
     pub(crate) fn note_own_id(&mut self, id: &str) {
-        self.own_ids.insert(folded(id));
+        self.own_ids.insert(comparable(id));
     }
 
     pub(crate) fn is_supplied(&self, text: &str) -> bool {
-        self.supplied.contains(&folded(text))
+        self.supplied.contains(&comparable(text))
     }
 
     pub(crate) fn was_shown(&self, text: &str) -> bool {
-        self.shown.contains(&folded(text))
+        self.shown.contains(&comparable(text))
     }
 
     pub(crate) fn was_written(&self, text: &str) -> bool {
-        self.written.contains(&folded(text))
+        self.written.contains(&comparable(text))
     }
 
     pub(crate) fn is_borrowed(&self, text: &str) -> bool {
@@ -101,11 +101,11 @@ impl Provenance {
     }
 
     pub(crate) fn is_replacement(&self, text: &str) -> bool {
-        self.replacements.contains(&folded(text))
+        self.replacements.contains(&comparable(text))
     }
 
     pub(crate) fn is_own_id(&self, text: &str) -> bool {
-        self.own_ids.contains(&folded(text))
+        self.own_ids.contains(&comparable(text))
     }
 
     pub(crate) fn is_unique_name(&self, text: &str) -> bool {
@@ -151,8 +151,8 @@ pub(crate) fn is_unguessable(id: &str) -> bool {
     id.len() >= 10 && id.contains(|c: char| c.is_ascii_digit()) && different >= 4 && !is_limit
 }
 
-/// Many servers trim names, and ignore their case.
-pub(crate) fn folded(text: &str) -> String {
+/// A value as a server may compare it: many trim names, and ignore their case.
+pub(crate) fn comparable(text: &str) -> String {
     text.trim().to_lowercase()
 }
 

@@ -42,6 +42,8 @@ pub mod json_pointer;
 pub mod kubernetes;
 #[doc(hidden)]
 pub mod media_type;
+#[doc(hidden)]
+pub mod names;
 pub mod path_template;
 pub mod protovalidate;
 pub mod re2;

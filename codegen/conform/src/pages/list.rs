@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use counterpart::client::{ListStart, Tolerance};
 use counterpart::message::RequestSpec;
+use counterpart_formats::names::folded;
 use counterpart_model::{
     ApiKeyPlace, Contract, Operation, PageInput, Paging, PagingStyle, Place, SchemeKind, Type,
     Types,
@@ -253,11 +254,6 @@ fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types
         _ => return None,
     };
     Some(Size { spot: spot(draft, input)?, allowed })
-}
-
-/// Normalizes a name for comparison: `page_token` and `pageToken` both become `pagetoken`.
-pub(super) fn folded(name: &str) -> String {
-    name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 
 /// The query in the operation's path, and the user's API keys for the query.

@@ -1,10 +1,11 @@
 //! A rule as the runtime takes it, and the rules that differ from it in one key.
 
 use counterpart::client as runtime;
+use counterpart_formats::names::folded;
 use counterpart_model::{ListEnd, PageInput, Paging, PagingStyle, PropertyPath};
 use counterpart_openapi::PageSuggestion;
 
-use super::list::{List, folded};
+use super::list::List;
 use super::walk::{End, Walk, pointer};
 
 /// A rule that may be right if the user's rule is wrong.

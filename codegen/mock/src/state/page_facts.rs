@@ -1,6 +1,7 @@
 //! Writes the counts, cursors and links of a page into the properties and header fields with the
 //! usual names.
 
+use counterpart_formats::names::folded;
 use counterpart_model::{Format, HeaderField, Presence, Type};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{has_word, stem, words};
@@ -8,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::declared;
 use super::ids::typed;
-use super::page::{Page, folded};
+use super::page::Page;
 use crate::resources::Kind;
 use crate::values::Composer;
 

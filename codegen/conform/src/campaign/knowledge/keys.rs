@@ -17,7 +17,7 @@ use serde_json::Value;
 
 use super::fields::fields_in;
 use crate::operation_index::OperationIndex;
-use crate::provenance::folded;
+use crate::provenance::comparable;
 use crate::resources::{Resources, State};
 
 #[derive(Default)]
@@ -84,7 +84,7 @@ impl Keys {
             let values = existing.remove(place).unwrap_or_default();
             if !property.is_shared && (is_number || column.len() > 1) {
                 property.is_incomplete |= is_number && listing.may_have_pages && values.len() > 1;
-                property.values.extend(values.values().map(|text| folded(text)));
+                property.values.extend(values.values().map(|text| comparable(text)));
                 let numbers = values.values().filter_map(|text| serial_number(text));
                 property.highest = numbers.fold(property.highest, u32::max);
             }

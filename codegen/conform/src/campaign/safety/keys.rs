@@ -13,7 +13,7 @@ use crate::campaign::knowledge::Knowledge;
 use crate::campaign::knowledge::fields::{Field, Kind};
 use crate::draft::Draft;
 use crate::operation_index::OperationIndex;
-use crate::provenance::{folded, is_unguessable};
+use crate::provenance::{comparable, is_unguessable};
 use crate::resources::State;
 
 impl<'c> Knowledge<'c> {
@@ -74,7 +74,7 @@ impl<'c> Knowledge<'c> {
         let mut worst = None;
         for property in properties.filter(|property| property.may_be_key_of(kind)) {
             let clash = key::clash(&key::Evidence {
-                is_listed: readings.iter().any(|one| property.values.contains(&folded(one))),
+                is_listed: readings.iter().any(|one| property.values.contains(&comparable(one))),
                 may_be_on_other_page: number.is_some() && property.is_incomplete,
                 is_within_range: number.is_some_and(|number| number <= property.highest),
                 allows_higher: self.field_allows(field, &Value::from(property.highest + 1)),

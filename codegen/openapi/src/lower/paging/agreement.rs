@@ -3,9 +3,9 @@
 //! A query is text, so a user's rule fits whatever the type of its parameter is. But a string named
 //! `offset` is usually a token, and a cursor for an integer parameter cannot be a URL.
 
-use super::conventions::folded;
 use super::first::Hints;
 use super::fit::{declaration, response_header};
+use counterpart_formats::names::folded;
 use counterpart_model::{Format, Operation, PageInput, Paging, PagingStyle, Text, Type, Types};
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,11 +1,12 @@
 //! The arrays and maps of a response that could have the items, other than the array that a rule
 //! reads.
 
-use super::conventions::{ENVELOPES, ITEMS, folded};
+use super::conventions::{ENVELOPES, ITEMS};
 use super::extensions::property;
 use super::fit::is_array;
 use super::rule::PageRule;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
+use counterpart_formats::names::folded;
 use counterpart_model::{Additional, Operation, Shape, Type, Types};
 use std::collections::{HashSet, VecDeque};
 

@@ -8,6 +8,7 @@ use super::agreement::has_url_format;
 use super::extensions::property;
 use super::fit::{is_array, json_request, query, response_header, response_headers};
 use super::rule::PageRule;
+use counterpart_formats::names::folded;
 use counterpart_model::{Docs, Member, Method, Operation, Place, Type, Types};
 
 /// Objects around the properties that describe a page.
@@ -309,11 +310,4 @@ fn find<'n, 't>(all: &'n [Named<'t>], names: &[&str]) -> Option<&'n Named<'t>> {
             .find(|(named, joined)| named.folded == *name || joined.as_str() == *name)
             .map(|(named, _)| named)
     })
-}
-
-pub(super) fn folded(name: &str) -> String {
-    name.chars()
-        .filter(char::is_ascii_alphanumeric)
-        .map(|letter| letter.to_ascii_lowercase())
-        .collect()
 }

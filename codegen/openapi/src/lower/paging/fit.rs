@@ -1,11 +1,11 @@
 //! Decides whether an operation fits a rule.
 
-use super::conventions::folded;
 use super::first::Hints;
 use super::rule::{PageRule, Style};
 use crate::lower::media_type::may_be_stream;
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::json_pointer::unescape;
+use counterpart_formats::names::folded;
 use counterpart_model::{
     Docs, HeaderField, Member, Method, Operation, Origin, PageInput, Paging, PagingStyle,
     Parameter, Place, Presence, PropertyPath, Type, Types,

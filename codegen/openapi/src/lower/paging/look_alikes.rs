@@ -2,8 +2,9 @@
 //! in another way. No rule is suggested for them.
 
 use super::arrays::is_remark;
-use super::conventions::{PAGE_COUNTS, folded, mentions};
+use super::conventions::{PAGE_COUNTS, mentions};
 use super::fit::{declaration, query};
+use counterpart_formats::names::folded;
 use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Types};
 
 /// Parts of the names of parameters that select a page or its size.

@@ -184,15 +184,15 @@ impl Plan {
         let reason = if !self.selection.contains(operation) {
             "not selected"
         } else if !operation.is_served() {
-            "not called: its requests are indistinguishable from another operation's"
+            "its requests are indistinguishable from another operation's"
         } else if operation.policy.pass_through.is_some() {
-            "not called: pass-through operations can return any response"
+            "pass-through operations can return any response"
         } else if operation.path_with_patterns() != operation.path.text {
-            "not called: multi-segment path parameters aren't supported"
+            "multi-segment path parameters aren't supported"
         } else if !self.allows_writes() && !is_reading(operation) {
-            "not called: it may modify data"
+            "it may modify data"
         } else if self.withholds_read(operation) {
-            "not called: its name suggests that it deletes data; allow it with `--overwrite`"
+            "its name suggests that it deletes data; allow it with `--overwrite`"
         } else if Layout::all(operation, &self.hints).is_empty() {
             let media_type = &operation.body.as_ref()?.media.first()?.media_type;
             return Some(format!("generating `{media_type}` request bodies isn't supported"));

@@ -248,7 +248,7 @@ fn a_skipped_operation_names_its_media_type() {
         json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
     assert_eq!(
         only_check("post", &operation),
-        "generating `application/xml` request bodies isn't supported"
+        "not called: generating `application/xml` request bodies isn't supported"
     );
 }
 

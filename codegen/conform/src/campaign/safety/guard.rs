@@ -24,6 +24,7 @@ use counterpart_values::resources::item_paths;
 
 use super::readings::drafts_as_read;
 use super::rules::Verdict;
+use super::targets::ActionRisk;
 use crate::campaign::knowledge::{Existence, Knowledge, Lookup};
 use crate::campaign::probe::Probe;
 use crate::draft::Draft;
@@ -58,6 +59,16 @@ pub(crate) enum Risk {
     DestructiveValue,
 }
 
+/// Which of the checks an operation's requests have to pass.
+pub(super) enum Access {
+    /// `--overwrite` names the operation.
+    Exempt,
+    Read,
+    Write,
+    /// It may write, and the run may not.
+    Denied,
+}
+
 /// The result of a check. It breaks if the request is refused, or if a lookup is needed first.
 pub(crate) type Step<T = ()> = ControlFlow<Objection, T>;
 
@@ -68,18 +79,36 @@ impl<'c> Knowledge<'c> {
         let operation = draft.layout.operation;
         require(!self.has_ambiguous_path(at, draft), Risk::AmbiguousPath)?;
 
+        match self.access(operation) {
+            Access::Exempt => Continue(()),
+            _ if self.has_destructive_value(draft) => {
+                Break(Objection::Refuse(Risk::DestructiveValue))
+            }
+            Access::Read => require(!self.has_verb_in_path(draft), Risk::Action),
+            Access::Write => self.check_write(at, probe),
+            Access::Denied => Break(Objection::Refuse(Risk::Target)),
+        }
+    }
+
+    pub(super) fn access(&self, operation: &Operation) -> Access {
         if self.plan.may_overwrite(operation) {
-            return Continue(());
+            Access::Exempt
+        } else if counts_as_read(operation) {
+            Access::Read
+        } else if self.plan.allows_writes() {
+            Access::Write
+        } else {
+            Access::Denied
         }
-        require(!self.has_destructive_value(draft), Risk::DestructiveValue)?;
-        if counts_as_read(operation) {
-            return require(!self.has_verb_in_path(draft), Risk::Action);
-        }
-        require(self.plan.allows_writes(), Risk::Target)?;
+    }
+
+    fn check_write(&self, at: OperationIndex, probe: &Probe<'c>) -> Step {
+        let draft = &probe.draft;
+        let demands = self.demands(draft.layout.operation, self.classify_ids(at, probe));
 
         require(!self.is_bulk_for_others(draft), Risk::Target)?;
         require(!self.may_select_others(at, probe), Risk::Name)?;
-        require(self.has_safe_target(at, probe)?, Risk::Target)?;
+        require(self.meets(demands.target, at, draft)?, Risk::Target)?;
 
         for draft in drafts_as_read(probe) {
             for reference in self.references(at, &draft) {
@@ -90,7 +119,7 @@ impl<'c> Knowledge<'c> {
         for address in self.addresses_of_made_up_names(at, draft) {
             require(self.is_absent(Lookup::Name(address))?, Risk::Name)?;
         }
-        require(!self.is_suspect_post(operation) || self.is_restricted(at, probe), Risk::Action)
+        require(demands.action != ActionRisk::Unrestricted, Risk::Action)
     }
 
     /// Whether a request has a [destructive value](Risk::DestructiveValue) that the user didn't

@@ -55,7 +55,7 @@
 //!    it's named (`referents::attaches_existing_by_path`).
 //! 7. No lookup finds a leftover under a made-up name (`names::addresses_of_made_up_names`).
 //! 8. A `POST` that may act on everything (`actions::is_suspect_post`) is a request to or below an
-//!    item, or an own or named ID restricts it (`targets::is_restricted`).
+//!    item, or an own or named ID restricts it (`targets::demands`).
 //!
 //! The replacements in `session` only help a request pass these checks, and can't bypass them.
 //!
@@ -70,7 +70,7 @@
 //!   owns their targets.
 //! - `actions` tells a `POST` like `/trash/empty` from a creation or a search.
 //! - `readings` lists how a lenient server may misread a request, such as `true` as the ID 1.
-//! - `forecast` predicts from the document which operations the guard will allow, for `--dry-run`.
+//! - `forecast` asks the guard which operations it can allow, for `--dry-run`.
 
 mod actions;
 pub(super) mod forecast;

@@ -22,44 +22,84 @@ use crate::operation_index::OperationIndex;
 use crate::provenance::is_unguessable;
 use crate::resources::State;
 
-impl<'c> Knowledge<'c> {
-    /// Whether a write only targets resources that are new, own or named.
-    pub(super) fn has_safe_target(&self, at: OperationIndex, probe: &Probe<'c>) -> Step<bool> {
-        let draft = &probe.draft;
-        let operation = draft.layout.operation;
-        let write = scope::Evidence {
-            action: self.action(operation),
-            ids: self.classify_ids(at, probe),
-            has_path_parameter: !item_paths(operation).is_empty(),
-        };
+/// What the guard demands of a write. It only depends on the operation and on the kind of IDs in
+/// the query and body, so `forecast` can ask for it without a request.
+pub(super) struct Demands {
+    pub(super) target: Target,
+    pub(super) action: ActionRisk,
+}
 
-        match scope::classify(&write) {
+/// The condition for the resources that a write targets.
+pub(super) enum Target {
+    /// It targets none.
+    Nothing,
+    /// Its own or named IDs select them, which is enough.
+    OwnIds,
+    /// The item in its path has to pass [`item::judge`].
+    SafeItem,
+    /// The ID that it chooses has to be free. Its parent has to pass as an item, unless it's an
+    /// addition to a collection whose parent the run can't create.
+    NewResource { needs_safe_parent: bool },
+    /// A lookup has to find nothing at this address.
+    Absent(Address),
+    /// It may reach existing resources, so it's refused.
+    Unsafe,
+}
+
+/// Whether a write may act on everything, as `POST /trash/empty` does.
+#[derive(PartialEq)]
+pub(super) enum ActionRisk {
+    None,
+    /// Its path, or an own or named ID, restricts it to particular resources.
+    Restricted,
+    Unrestricted,
+}
+
+impl<'c> Knowledge<'c> {
+    pub(super) fn demands(&self, operation: &Operation, ids: Ids) -> Demands {
+        let has_path_parameter = !item_paths(operation).is_empty();
+        let scope = |action| scope::classify(&scope::Evidence { action, ids, has_path_parameter });
+        let template = template(operation);
+
+        let target = match scope(self.action(operation)) {
+            Scope::NoResource => Target::Nothing,
+            Scope::OwnItems => Target::OwnIds,
+            Scope::ItemInPath => Target::SafeItem,
             Scope::NewResource => {
-                let has_safe_parent =
-                    self.needs_existing_parent(draft) || self.has_safe_path(at, draft)?;
-                Continue(has_safe_parent && self.has_free_key(draft)?)
+                let is_addition = self.resources.kinds.adds_to_collection(operation);
+                Target::NewResource { needs_safe_parent: has_path_parameter && !is_addition }
             }
-            Scope::ItemInPath => self.has_safe_path(at, draft),
-            Scope::Singleton => {
-                let address = Address { template: template(operation), ids: Vec::new() };
-                Continue(
-                    self.has_reader(&address.template)
-                        && self.is_absent(Lookup::Target(address))?,
-                )
+            Scope::Singleton if self.has_reader(&template) => {
+                Target::Absent(Address { template, ids: Vec::new() })
             }
-            Scope::NoResource | Scope::OwnItems => Continue(true),
-            Scope::ExistingItems | Scope::WholeCollection => Continue(false),
-        }
+            Scope::Singleton | Scope::ExistingItems | Scope::WholeCollection => Target::Unsafe,
+        };
+        let action = match scope(Action::Change) {
+            _ if !self.is_suspect_post(operation) => ActionRisk::None,
+            Scope::ItemInPath | Scope::OwnItems => ActionRisk::Restricted,
+            _ => ActionRisk::Unrestricted,
+        };
+        Demands { target, action }
     }
 
-    /// Whether a write's path, or an own or named ID, restricts it to particular resources.
-    pub(super) fn is_restricted(&self, at: OperationIndex, probe: &Probe<'c>) -> bool {
-        let write = scope::Evidence {
-            action: Action::Change,
-            ids: self.classify_ids(at, probe),
-            has_path_parameter: !probe.draft.layout.path.is_empty(),
-        };
-        matches!(scope::classify(&write), Scope::ItemInPath | Scope::OwnItems)
+    /// Whether a write meets the condition for its target.
+    pub(super) fn meets(
+        &self,
+        target: Target,
+        at: OperationIndex,
+        draft: &Draft<'c>,
+    ) -> Step<bool> {
+        match target {
+            Target::Nothing | Target::OwnIds => Continue(true),
+            Target::SafeItem => self.has_safe_path(at, draft),
+            Target::NewResource { needs_safe_parent } => {
+                let has_parent = (!needs_safe_parent && self.needs_existing_parent(draft))
+                    || self.has_safe_path(at, draft)?;
+                Continue(has_parent && self.has_free_key(draft)?)
+            }
+            Target::Absent(address) => self.is_absent(Lookup::Target(address)),
+            Target::Unsafe => Continue(false),
+        }
     }
 
     /// Whether a `POST` has a list of records, such as `[{"id": 1}]`, that may replace existing
@@ -99,7 +139,7 @@ impl<'c> Knowledge<'c> {
         }
     }
 
-    fn classify_ids(&self, at: OperationIndex, probe: &Probe<'c>) -> Ids {
+    pub(super) fn classify_ids(&self, at: OperationIndex, probe: &Probe<'c>) -> Ids {
         let draft = &probe.draft;
         let mut has_own = false;
         for (name, id) in self.ids_in_fields(at, draft) {
@@ -116,6 +156,20 @@ impl<'c> Knowledge<'c> {
             Ids::Selecting
         } else {
             Ids::Ignorable
+        }
+    }
+
+    /// The best that [`classify_ids`](Self::classify_ids) can find in a request to an operation.
+    pub(super) fn best_ids(&self, at: OperationIndex) -> Ids {
+        let operation = self.operation(at);
+        let has_selector = operation.parameters.iter().any(|parameter| {
+            let name = &parameter.name.wire;
+            parameter.place != Place::Header && self.may_select(at, name) && self.is_selector(name)
+        });
+        if has_selector || (operation.body.is_some() && self.is_selected_by_body(operation)) {
+            Ids::Selecting
+        } else {
+            Ids::Unused
         }
     }
 
@@ -140,7 +194,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Whether a field's name is that of an ID by which an operation could select resources.
-    pub(super) fn may_select(&self, at: OperationIndex, name: &str) -> bool {
+    fn may_select(&self, at: OperationIndex, name: &str) -> bool {
         let operation = self.operation(at);
         let is_update = matches!(operation.method, Method::Put | Method::Patch);
         self.key_names(self.operations[at].target.path.as_ref()).contains(&stem(name))
@@ -156,7 +210,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Whether an ID parameter selects one item: `id` or `movieId` does, but `sinceId` doesn't.
-    pub(super) fn is_selector(&self, name: &str) -> bool {
+    fn is_selector(&self, name: &str) -> bool {
         let mut kinds = self.resources.kinds.paths.iter();
         kinds.any(|kind| self.key_names(Some(kind)).contains(&stem(name)))
             || self.plan.value(name).is_some()
@@ -164,21 +218,18 @@ impl<'c> Knowledge<'c> {
 
     /// Whether an ID in the body selects one item, rather than being a value to store. It only does
     /// if no parameter could be a filter, and the operation returns a single resource.
-    pub(super) fn is_selected_by_body(&self, operation: &Operation) -> bool {
+    fn is_selected_by_body(&self, operation: &Operation) -> bool {
         let may_filter = operation.parameters.iter().any(|one| one.place != Place::Path);
         let kind = self.kind_in_path(operation);
         !may_filter && kind.is_some_and(|kind| kind.is_sole_response_of(self.contract, operation))
     }
 
-    /// Whether a creation may use an existing parent because the run can't create one. If the run
+    /// Whether an addition may use an existing parent because the run can't create one. If the run
     /// can create a more distant ancestor, the path must still lead through an own or named one.
     fn needs_existing_parent(&self, draft: &Draft<'c>) -> bool {
-        let operation = draft.layout.operation;
-        let mut ancestors = item_paths(operation);
+        let mut ancestors = item_paths(draft.layout.operation);
         let Some(parent) = ancestors.pop() else { return false };
-        if !self.resources.kinds.adds_to_collection(operation)
-            || self.creators.contains_key(&parent.template)
-        {
+        if self.creators.contains_key(&parent.template) {
             return false;
         }
 

@@ -299,7 +299,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         };
 
         if let Some(reason) = &facts.skip {
-            skip(reason)
+            skip(&format!("not called: {reason}"))
         } else if record.reach.has_succeeded {
             let withheld = match record.reach.trials.withheld {
                 0 => String::new(),

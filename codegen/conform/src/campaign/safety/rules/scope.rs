@@ -19,7 +19,7 @@ pub(crate) enum Action {
 }
 
 /// The IDs in the query and body that could select the resources to change.
-#[derive(PartialEq)]
+#[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Ids {
     /// At least one may belong to an existing resource. This overrides the other variants.
     MayExist,

@@ -20,6 +20,8 @@ pub(crate) use self::sealed::ServerBuilder;
 
 const LIVENESS: &str = "/healthz";
 const READINESS: &str = "/readyz";
+/// The soft limit on open files to ask for. The hard limit may allow fewer.
+const OPEN_FILES: u64 = 1 << 20;
 
 /// Adds HTTP health endpoints to a server, and moves HTTP/1 clients away before it stops.
 ///
@@ -40,6 +42,7 @@ const READINESS: &str = "/readyz";
 ///     tokio::time::sleep(Duration::from_secs(5)).await;
 /// };
 /// router.serve_with_incoming_shutdown(grpc::incoming(listener), stop).await?;
+/// grpc::wait_for_writes().await;
 /// # Ok(())
 /// # }
 /// ```
@@ -86,8 +89,8 @@ impl Lifecycle {
     ///
     /// That limit is often 1,024, and each HTTP/1 stream needs its own connection.
     pub async fn new(routes: &Routes) -> Self {
-        #[cfg(unix)]
-        raise_open_file_limit();
+        // A server can run with the limit that it has.
+        let _ = rlimit::increase_nofile_limit(OPEN_FILES);
 
         let endpoints =
             [Endpoint::new(LIVENESS, routes).await, Endpoint::new(READINESS, routes).await];
@@ -135,21 +138,5 @@ impl<L> ServerBuilder for Server<L> {
 
     fn with_lifecycle(self, layer: LifecycleLayer) -> Self::Output {
         self.accept_http1(true).layer(layer)
-    }
-}
-
-/// Raises the soft limit as far as the hard limit allows, up to about a million.
-#[cfg(unix)]
-fn raise_open_file_limit() {
-    use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-
-    let Rlimit { current: Some(current), maximum } = getrlimit(Resource::Nofile) else { return };
-    // macOS can report no hard limit, and still refuse more than its `OPEN_MAX` of 10,240.
-    for wanted in [1 << 20, 10_240] {
-        let allowed = maximum.unwrap_or(u64::MAX).min(wanted);
-        let raised = Rlimit { current: Some(allowed), maximum };
-        if allowed <= current || setrlimit(Resource::Nofile, raised).is_ok() {
-            return;
-        }
     }
 }

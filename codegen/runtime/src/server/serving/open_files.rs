@@ -26,18 +26,7 @@ pub(super) fn fit(mut limits: ConnectionLimits) -> ConnectionLimits {
 
 /// Raises the soft limit to `wanted`, or as far as the hard limit allows. Returns the limit that is
 /// in force.
-#[cfg(unix)]
 fn allow(wanted: usize) -> usize {
-    use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-    let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
-    let present = current.unwrap_or(u64::MAX);
-    let allowed = maximum.unwrap_or(u64::MAX).min(wanted as u64);
-    let is_raised = present < allowed
-        && setrlimit(Resource::Nofile, Rlimit { current: Some(allowed), maximum }).is_ok();
-    usize::try_from(if is_raised { allowed } else { present }).unwrap_or(usize::MAX)
-}
-
-#[cfg(not(unix))]
-fn allow(wanted: usize) -> usize {
-    wanted
+    let limit = rlimit::increase_nofile_limit(wanted as u64);
+    limit.map_or(wanted, |limit| usize::try_from(limit).unwrap_or(usize::MAX))
 }

@@ -17,7 +17,9 @@ pub use rules::{
     ExclusiveFields, Expression, ExpressionOrigin, FieldRules, Literal, MessageRules, Nested,
     Requirement, Rule, RuleGroup, Rules, Validation, ValueRules,
 };
-pub use standard::{DeclaredError, HttpBinding, StandardMethod, StandardService, StatusCode};
+pub use standard::{
+    DeclaredError, HttpBinding, Idempotency, StandardMethod, StandardService, StatusCode,
+};
 
 use counterpart_diagnostic::Span;
 

@@ -32,8 +32,7 @@ pub struct StandardMethod {
     pub errors: Option<Vec<usize>>,
     /// The deadline of a call, unless the caller sets another one.
     pub timeout: Option<Duration>,
-    /// Whether its `idempotency_level` says that it's safe to run twice.
-    pub is_idempotent: bool,
+    pub idempotency: Idempotency,
     pub validation: Validation,
     pub input: Input,
     /// Never [`Output::Events`].
@@ -44,6 +43,23 @@ pub struct StandardMethod {
     pub deprecated: bool,
     pub docs: Docs,
     pub origin: Origin,
+}
+
+impl StandardMethod {
+    /// Returns true if the contract says that the method changes nothing.
+    pub fn is_read(&self) -> bool {
+        self.idempotency == Idempotency::NoSideEffects
+            || self.bindings.iter().any(|binding| binding.http_method == "GET")
+    }
+}
+
+/// A method's `idempotency_level`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Idempotency {
+    Unknown,
+    /// It has side effects, but is safe to run twice.
+    Idempotent,
+    NoSideEffects,
 }
 
 /// A valid rule of `google.api.http`, or the default of a method without one. The runtime

@@ -5,7 +5,8 @@ use std::time::Duration;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{
-    DeclaredError, Input, Output, StandardMethod, StandardService, TypeName, Validation,
+    DeclaredError, Idempotency, Input, Output, StandardMethod, StandardService, TypeName,
+    Validation,
 };
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
@@ -92,7 +93,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
         timeout: seconds
             .filter(|seconds| *seconds > 0)
             .map(|seconds| Duration::from_secs(seconds.into())),
-        is_idempotent: is_idempotent(method),
+        idempotency: idempotency(method),
         validation: if declarations.is_validated_by_handler(method) {
             Validation::Handler
         } else {
@@ -111,9 +112,12 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     }
 }
 
-/// Returns true for the `NO_SIDE_EFFECTS` and `IDEMPOTENT` levels.
-fn is_idempotent(method: &MethodDescriptor) -> bool {
-    matches!(choice(&method.options(), "idempotency_level"), 1 | 2)
+fn idempotency(method: &MethodDescriptor) -> Idempotency {
+    match choice(&method.options(), "idempotency_level") {
+        1 => Idempotency::NoSideEffects,
+        2 => Idempotency::Idempotent,
+        _ => Idempotency::Unknown,
+    }
 }
 
 pub(super) fn lower_errors(lowering: &Lowering<'_>) -> Vec<DeclaredError> {

@@ -220,6 +220,7 @@ macro_rules! routes {
     (@unary $routes:ident $handler:ident) => {
         move |call, request| async move { Handlers::$handler(&$routes.0, call, request).await }
     };
+    (@unary_read $routes:ident $handler:ident) => { $crate::routes!(@unary $routes $handler) };
     (@client_stream $routes:ident $handler:ident) => { $crate::routes!(@unary $routes $handler) };
     (@$kind:ident $routes:ident $handler:ident) => {
         move |call, request, responses| async move { Handlers::$handler(&$routes.0, call, request, responses).await }

@@ -18,7 +18,7 @@
 //! | Feature | Adds |
 //! |---|---|
 //! | `client` | `connect` and `endpoint` |
-//! | `server` | `server` and `incoming` |
+//! | `server` | `server`, `incoming` and `wait_for_writes` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
 //! | `metrics` | `RequestMetrics`, which counts and times calls for Prometheus |
@@ -45,6 +45,8 @@ pub use self::connection::server;
 #[cfg(feature = "client")]
 pub use self::connection::{ConnectError, connect, endpoint};
 pub use self::error::{MethodError, Problem, StatusError, details};
+#[cfg(feature = "server")]
+pub use self::server::wait_for_writes;
 pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Sender, Server};
 #[cfg(feature = "server")]
 pub use crate::listener::incoming;

@@ -105,11 +105,10 @@ impl<'c> Builder<'c, '_> {
 
     fn standard_method(&mut self, method: &'c StandardMethod) -> NodeId {
         let StandardMethod {
-            // Handlers and gRPC clients do not depend on them. `diff` reads them from the
-            // descriptors.
+            // No signature depends on them. `diff` reads them from the descriptors.
             bindings: _,
             // Published fingerprints don't include it, so `diff` reads this from there too.
-            is_idempotent: _,
+            idempotency: _,
             errors,
             timeout,
             validation,

@@ -1,6 +1,6 @@
 //! A client's `with_retries` method, and the constants that name its methods in a retry policy.
 
-use counterpart_model::rpc::{Input, StandardMethod, StandardService};
+use counterpart_model::rpc::{Idempotency, Input, StandardMethod, StandardService};
 
 use super::client::{free_name, path_literal};
 use crate::print::docs::one_line;
@@ -9,6 +9,7 @@ use crate::print::{NO_WRAP, Sheet, template};
 /// Prints `with_retries`, which adds the proto's idempotent methods to the caller's policy.
 pub(super) fn print_with_retries(service: &StandardService, sheet: &mut Sheet) {
     let with_retries = free_name(service, "with_retries");
+    let is_idempotent = |method: &&StandardMethod| method.idempotency != Idempotency::Unknown;
     template!(
         sheet,
         "
@@ -20,7 +21,7 @@ pub(super) fn print_with_retries(service: &StandardService, sheet: &mut Sheet) {
             Self(self.0.with_retries(retries))
         }}
         ",
-        add_idempotent => for method in retryable_methods(service).filter(|one| one.is_idempotent) {
+        add_idempotent => for method in retryable_methods(service).filter(is_idempotent) {
             let constant = constant_name(service, method);
             sheet.line(format!("let retries = retries.idempotent([Client::{constant}]);"));
         },

@@ -215,10 +215,13 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
     );
 }
 
-/// Prints a line such as `"GetBook" => unary get_book validated,`.
+/// Prints a line such as `"AddBook" => unary add_book validated,`.
 fn print_route(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     let rpc = string(&method.name.wire);
-    let kind = call_kind(method);
+    let kind = match (&method.input, &method.output) {
+        (Sent::One(_), Output::One(_)) if method.is_read() => "unary_read",
+        _ => call_kind(method),
+    };
     let handler = &method.name.rust;
     let check = match request_check(input, method) {
         RequestCheck::None => "unchecked",

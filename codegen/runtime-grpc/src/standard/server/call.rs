@@ -4,6 +4,7 @@ use std::any::Any;
 use std::fmt;
 use std::ops::Deref;
 use std::panic::Location;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
@@ -14,7 +15,7 @@ use tonic::codegen::http::Uri;
 use tonic::metadata::{KeyAndValueRef, MetadataMap};
 use tonic::{Code, Request, Status};
 
-use super::failure::BackendStatuses;
+use super::Settings;
 use crate::call_labels::{CallLabels, ErrorLabels};
 use crate::coverage::record_standard;
 use crate::timeout::requested_timeout;
@@ -38,8 +39,9 @@ struct Shared {
     request: Request<()>,
     uri: Uri,
     deadline: Option<Instant>,
-    backend_statuses: BackendStatuses,
+    settings: Arc<Settings>,
     naming: Naming,
+    cancels_when_abandoned: AtomicBool,
     caller: OnceLock<Box<dyn Any + Send + Sync>>,
     reply: Mutex<Reply>,
 }
@@ -78,14 +80,21 @@ impl Call {
     pub(super) fn new(
         uri: Uri,
         request: Request<()>,
-        backend_statuses: BackendStatuses,
+        settings: Arc<Settings>,
         naming: Naming,
     ) -> Self {
         let deadline =
             requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
-        let caller = OnceLock::new();
-        let reply = Mutex::default();
-        Self(Arc::new(Shared { request, uri, deadline, backend_statuses, naming, caller, reply }))
+        Self(Arc::new(Shared {
+            request,
+            uri,
+            deadline,
+            settings,
+            naming,
+            cancels_when_abandoned: AtomicBool::new(false),
+            caller: OnceLock::new(),
+            reply: Mutex::default(),
+        }))
     }
 
     /// Returns the fully qualified service name, such as `etcdserverpb.KV`.
@@ -98,8 +107,8 @@ impl Call {
         split_path(self.0.uri.path()).1
     }
 
-    /// Returns the caller's deadline, if it set one. The handler is dropped when the deadline
-    /// expires.
+    /// Returns the caller's deadline, if it set one. The call fails when the deadline expires, but
+    /// its handler [may keep running](super::Server#when-a-caller-leaves).
     pub fn deadline(&self) -> Option<Instant> {
         self.0.deadline
     }
@@ -109,6 +118,14 @@ impl Call {
     /// To apply the deadline to upstream calls, use the client's `with_deadline_from(&call)`.
     pub fn time_left(&self) -> Option<Duration> {
         Some(self.deadline()?.saturating_duration_since(Instant::now()))
+    }
+
+    /// Drops this call's handler as soon as its caller leaves or its deadline expires, instead of
+    /// [letting it finish](super::Server#when-a-caller-leaves).
+    ///
+    /// Call this first in a long poll, which could otherwise take a task for a caller that's gone.
+    pub fn cancel_when_abandoned(&self) {
+        self.0.cancels_when_abandoned.store(true, Ordering::Relaxed);
     }
 
     /// Returns the value produced by the [authenticator](super::Server::authenticate), or `None` if
@@ -179,8 +196,12 @@ impl Call {
         self.0.deadline.map(|deadline| deadline.checked_sub(HEAD_START).unwrap_or(deadline))
     }
 
-    pub(super) fn backend_statuses(&self) -> BackendStatuses {
-        self.0.backend_statuses
+    pub(super) fn settings(&self) -> &Settings {
+        &self.0.settings
+    }
+
+    pub(super) fn cancels_when_abandoned(&self) -> bool {
+        self.0.cancels_when_abandoned.load(Ordering::Relaxed)
     }
 
     pub(super) fn set_caller(&self, caller: Box<dyn Any + Send + Sync>) {

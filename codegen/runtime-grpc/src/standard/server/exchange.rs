@@ -20,6 +20,7 @@ use super::call::{Naming, split_path};
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::traced::traced;
+use super::write::Write;
 use super::{Call, Failure, Receiver, Sender, Settings};
 use crate::coverage::mark_standard;
 use crate::interruption::noticing_cancellation;
@@ -84,8 +85,26 @@ impl Exchange {
         traced(span, None, Box::pin(std::future::ready(Ok(not_implemented().into_http()))))
     }
 
-    /// One request message, one response message.
+    /// One request message, one response message. The handler outlives its caller.
     pub fn unary<Q: Wire, R: Wire, E: MethodError, F>(
+        self,
+        check: Check<Q>,
+        handler: impl FnOnce(Call, Q) -> F + Send + 'static,
+    ) -> ResponseFuture
+    where
+        F: Future<Output = Result<R, Failure<E>>> + Send + 'static,
+    {
+        self.marked::<E>().respond(Shape::UNARY, move |call, messages| async move {
+            let handling = async {
+                let request = Receiver::only_message(messages, check).await?;
+                conclude(&call, Write::new(&call, Box::pin(handler(call.clone(), request))).await)
+            };
+            Single::respond(&call, guarded(&call, pin!(handling)).await)
+        })
+    }
+
+    /// Like [`Self::unary`], for a method without side effects. The handler ends with its call.
+    pub fn unary_read<Q: Wire, R: Wire, E: MethodError, F>(
         self,
         check: Check<Q>,
         handler: impl FnOnce(Call, Q) -> F + Send + 'static,
@@ -201,13 +220,9 @@ impl Exchange {
         let span_labels = span.is_open().then(|| Arc::clone(naming.labels.get_or_insert_default()));
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();
-            let call = Call::new(
-                uri,
-                Request::from_parts(metadata, extensions, ()),
-                settings.backend_statuses,
-                naming,
-            );
-            if let Some(authenticator) = &settings.authenticator {
+            let request = Request::from_parts(metadata, extensions, ());
+            let call = Call::new(uri, request, settings, naming);
+            if let Some(authenticator) = &call.settings().authenticator {
                 let caller =
                     guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
                 call.set_caller(caller.map_err(|status| refusal(&call, status))?);
@@ -246,7 +261,10 @@ where
     Streamed::respond(call, messages, task).await
 }
 
-fn conclude<R, E: MethodError>(call: &Call, result: Result<R, Failure<E>>) -> Result<R, Status> {
+pub(super) fn conclude<R, E: MethodError>(
+    call: &Call,
+    result: Result<R, Failure<E>>,
+) -> Result<R, Status> {
     match call.take_rejection() {
         Some(rejection) => Err(rejection),
         None => result.map_err(|failure| {
@@ -265,19 +283,28 @@ async fn guarded<T>(
     mut work: Pin<&mut impl Future<Output = Result<T, Status>>>,
 ) -> Result<T, Status> {
     let mut timer = pin!(call.respond_by().map(tokio::time::sleep_until));
-    std::future::poll_fn(|context| {
-        match catch_unwind(AssertUnwindSafe(|| work.as_mut().poll(context))) {
-            Ok(Poll::Pending) => match timer.as_mut().as_pin_mut() {
-                Some(timer) => timer
-                    .poll(context)
-                    .map(|()| Err(Status::deadline_exceeded("the deadline has passed"))),
-                None => Poll::Pending,
-            },
-            Ok(done) => done,
-            Err(payload) => Poll::Ready(Err(log_panic(call, &*payload))),
-        }
+    std::future::poll_fn(|context| match catch_panic(call, || work.as_mut().poll(context)) {
+        Poll::Pending => match timer.as_mut().as_pin_mut() {
+            Some(timer) => timer
+                .poll(context)
+                .map(|()| Err(Status::deadline_exceeded("the deadline has passed"))),
+            None => Poll::Pending,
+        },
+        done @ Poll::Ready(_) => done,
     })
     .await
+}
+
+/// Logs a panic in `poll`, and turns it into `INTERNAL`.
+#[inline]
+pub(super) fn catch_panic<T>(
+    call: &Call,
+    poll: impl FnOnce() -> Poll<Result<T, Status>>,
+) -> Poll<Result<T, Status>> {
+    match catch_unwind(AssertUnwindSafe(poll)) {
+        Ok(polled) => polled,
+        Err(payload) => Poll::Ready(Err(log_panic(call, &*payload))),
+    }
 }
 
 fn log_panic(call: &Call, payload: &(dyn Any + Send)) -> Status {

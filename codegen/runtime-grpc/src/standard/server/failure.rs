@@ -117,7 +117,7 @@ impl Internal {
         let Some(status) = self.cause.downcast_ref::<Status>() else {
             return self.log(call, None);
         };
-        if call.backend_statuses() == BackendStatuses::Masked && may_be_received(status) {
+        if call.settings().backend_statuses == BackendStatuses::Masked && may_be_received(status) {
             let reason = if status.source().is_some() { HAS_SOURCE } else { HAS_METADATA };
             return self.log(call, Some(reason));
         }

@@ -8,6 +8,7 @@ mod in_process;
 mod response;
 mod streams;
 mod traced;
+mod write;
 
 use std::any::Any;
 use std::convert::Infallible;
@@ -18,6 +19,7 @@ use std::task::{Context, Poll};
 
 use bytes::Bytes;
 use counterpart_formats::coverage::server_type;
+use tokio::sync::Semaphore;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codec::{Codec, CompressionEncoding};
@@ -29,6 +31,8 @@ pub use self::exchange::{Exchange, ResponseFuture};
 use self::failure::BackendStatuses;
 pub use self::failure::{Failure, Internal, unimplemented};
 pub use self::streams::{Interrupted, Receiver, Sender};
+#[cfg(feature = "server")]
+pub use self::write::wait_for_writes;
 use super::StatusError;
 use super::decoded_size::{DecodedLimit, MessageSizes};
 use crate::unread_body::close_if_unread;
@@ -45,9 +49,6 @@ pub trait Routes: Send + Sync + 'static {
 /// A gRPC service backed by your handlers. It's a tower service, so you can wrap it in layers and
 /// tonic interceptors.
 ///
-/// A handler is dropped when the caller goes away or the deadline expires. Spawn a task for work
-/// that must run to completion.
-///
 /// A generated server sends these statuses whether or not a method declares them:
 ///
 /// | Status | Cause |
@@ -62,6 +63,19 @@ pub trait Routes: Send + Sync + 'static {
 /// | `INTERNAL` | the handler panicked or failed with an undeclared error |
 ///
 /// Panic messages are logged, but never sent to the caller.
+///
+/// # When a caller leaves
+///
+/// A call is *abandoned* when its caller disconnects or cancels it, or when its deadline expires.
+/// A unary handler that has begun keeps running then, so that a write isn't left half done. It's
+/// cancelled with a warning after another 20 seconds, or if the service already has 1,000
+/// abandoned handlers.
+///
+/// These handlers are dropped at once instead:
+///
+/// - those of streaming methods
+/// - those of methods with a `GET` route, or with the `NO_SIDE_EFFECTS` idempotency level
+/// - those that have called [`Call::cancel_when_abandoned`]
 pub struct Server<R> {
     routes: Arc<R>,
     settings: Arc<Settings>,
@@ -81,6 +95,8 @@ struct Settings {
     max_request_size: Option<usize>,
     max_response_size: Option<usize>,
     decoded_limit: DecodedLimit,
+    /// Has a permit for each handler that may outlive its caller.
+    abandoned: Arc<Semaphore>,
 }
 
 impl<R: Routes> Server<R> {
@@ -95,6 +111,7 @@ impl<R: Routes> Server<R> {
             max_request_size: None,
             max_response_size: None,
             decoded_limit: DecodedLimit::new(sizes),
+            abandoned: Arc::new(Semaphore::new(write::MAX_ABANDONED)),
         };
         Self { routes: Arc::new(routes), settings: Arc::new(settings) }
     }

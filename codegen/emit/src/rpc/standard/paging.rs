@@ -15,6 +15,8 @@ struct Pager<'a> {
     method: &'a StandardMethod,
     page_token: &'a Field,
     next_page_token: &'a Field,
+    /// AIP-158's `skip`, which counts from each page token.
+    skip: Option<&'a Field>,
     /// The response's repeated fields, including maps.
     collections: Vec<&'a Field>,
 }
@@ -48,7 +50,8 @@ impl<'a> Pager<'a> {
         let (Input::One(request), Output::One(response)) = (&method.input, &method.output) else {
             return None;
         };
-        let page_token = token_field(contract.message(&request.wire)?, "page_token")?;
+        let request = contract.message(&request.wire)?;
+        let page_token = token_field(request, "page_token")?;
         let response = contract.message(&response.wire)?;
         let next_page_token = token_field(response, "next_page_token")?;
         let collections: Vec<_> = response.fields.iter().filter(|one| is_collection(one)).collect();
@@ -56,6 +59,7 @@ impl<'a> Pager<'a> {
             method,
             page_token,
             next_page_token,
+            skip: request.fields.iter().find(|field| is_skip(field)),
             collections,
         })
     }
@@ -71,6 +75,11 @@ impl<'a> Pager<'a> {
         let token_as_str = as_str_call(self.page_token);
         let next_token_as_str = as_str_call(self.next_page_token);
         let token = if is_optional(self.page_token) { "Some(token)" } else { "token" };
+        let mut turn_page = format!("request.page_token = {token}");
+        if let Some(skip) = self.skip {
+            let unset = if is_optional(skip) { "None" } else { "0" };
+            turn_page = format!("{{ {turn_page}; request.skip = {unset}; }}");
+        }
         let collections = self.collections.iter().map(|field| &field.name.rust);
         let checks: Vec<_> = collections.map(|field| format!("page.{field}.is_empty()")).collect();
         let collections_are_empty = checks.join(" && ");
@@ -87,7 +96,7 @@ impl<'a> Pager<'a> {
                 let request = grpc::IntoRequest::into_request(request);
                 self.0.pages(method, request, &grpc::__private::PageFields {{
                     page_token: |request| request.page_token.{token_as_str},
-                    set_page_token: |request, token| request.page_token = {token},
+                    set_page_token: |request, token| {turn_page},
                     next_page_token: |page| page.next_page_token.{next_token_as_str},
                     is_empty: |page| {collections_are_empty},
                 }})
@@ -139,6 +148,14 @@ fn token_field<'a>(message: &'a Message, name: &str) -> Option<&'a Field> {
     let field = message.fields.iter().find(|field| field.name.rust == name)?;
     let is_string = field.kind == FieldKind::Scalar(Scalar::String);
     (is_string && field.oneof.is_none() && !is_collection(field)).then_some(field)
+}
+
+fn is_skip(field: &Field) -> bool {
+    let is_integer = matches!(
+        field.kind,
+        FieldKind::Scalar(Scalar::Int32 | Scalar::Int64 | Scalar::Uint32 | Scalar::Uint64)
+    );
+    field.name.rust == "skip" && is_integer && field.oneof.is_none() && !is_collection(field)
 }
 
 /// Returns the method call that borrows a token field as `&str`.

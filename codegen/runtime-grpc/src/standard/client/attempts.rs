@@ -1,4 +1,4 @@
-//! Sends a single request message until the call succeeds or can't be retried.
+//! Sends a request until the call succeeds or can't be retried.
 //!
 //! There are two kinds of retry, as in gRPC's retry design (gRFC A6). A *transparent* retry resends
 //! a request that no handler can have seen, so it's safe for every method and needs no policy. All
@@ -11,9 +11,13 @@ use tokio::time::Instant;
 use tonic::{Extensions, Request, Status};
 
 use super::observed::{Oversize, ResponseHeaders};
-use super::retries::SharedPolicy;
+use super::retries::{SharedPolicy, is_connect_error};
 use super::{CallError, Method};
 use crate::standard::StatusError;
+
+/// A connect error that arrives sooner than this may be an earlier call's. A channel keeps the
+/// attempt of a call that gave up, and hands its result to the next call, however much later.
+const STALE_ERROR_TIME: Duration = Duration::from_secs(1);
 
 /// The retry state of one call.
 pub(super) struct Attempts<'a> {
@@ -22,12 +26,15 @@ pub(super) struct Attempts<'a> {
     deadline: Option<Instant>,
     /// Limits the backoff like `deadline`, but isn't sent to the server.
     opening_deadline: Option<Instant>,
+    /// When the call began.
+    start: Instant,
     /// The number of attempts so far, excluding transparent retries.
     count: u32,
     /// Retries after connection failures, which are only charged if the call gives up.
     uncharged: u32,
-    /// The causes of earlier transparent retries. Each cause is allowed once, because the retry of
-    /// a refused request can be what makes hyper notice that the connection is closing.
+    /// The causes of earlier transparent retries. Each cause is allowed once, because one leads to
+    /// another: after a `GOAWAY`, the retry can find the connection closed, and then be refused
+    /// because it was sent before the new connection announced its limit on streams.
     resent: Vec<Unprocessed>,
 }
 
@@ -35,9 +42,13 @@ pub(super) struct Attempts<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[cfg_attr(not(feature = "client"), allow(dead_code, reason = "only hyper reports these"))]
 enum Unprocessed {
+    /// The channel reported a connect error at once.
+    Unconnected,
     /// The connection closed before the request was written.
     Unsent,
-    /// The server's HTTP/2 layer turned the stream away (RFC 9113, section 8.7).
+    /// The server's `GOAWAY` excluded the stream (RFC 9113, section 8.7).
+    Excluded,
+    /// The server reset the stream with `REFUSED_STREAM`.
     Refused,
 }
 
@@ -52,6 +63,7 @@ impl<'a> Attempts<'a> {
             policy,
             deadline,
             opening_deadline: None,
+            start: Instant::now(),
             count: 1,
             uncharged: 0,
             resent: Vec::new(),
@@ -63,9 +75,12 @@ impl<'a> Attempts<'a> {
     }
 
     /// Calls `send` for each attempt. The attempts share the message, so it's never copied.
+    ///
+    /// A failure is final unless `can_resend` returns true for the request's content.
     pub(super) async fn run<Q, R, F: Future<Output = Result<R, Status>>>(
         mut self,
         mut request: Request<Arc<Q>>,
+        can_resend: fn(&Q) -> bool,
         send: impl Fn(Request<Arc<Q>>) -> F,
     ) -> Result<R, Status> {
         loop {
@@ -77,7 +92,8 @@ impl<'a> Attempts<'a> {
                     }
                     return Ok(response);
                 }
-                Err(status) => status,
+                Err(status) if can_resend(request.get_ref()) => status,
+                Err(status) => return Err(status),
             };
             let Some(delay) = self.next_delay(&status, request.extensions(), &headers) else {
                 if let Some(policy) = self.policy {
@@ -111,7 +127,7 @@ impl<'a> Attempts<'a> {
         let method = self.method.full_name();
         // Response headers commit the call, whatever a faulty server sends after them.
         if !headers.have_arrived()
-            && let Some(cause) = Unprocessed::detect(status)
+            && let Some(cause) = self.unprocessed(status)
             && !self.resent.contains(&cause)
         {
             self.resent.push(cause);
@@ -147,6 +163,13 @@ impl<'a> Attempts<'a> {
         Some(delay)
     }
 
+    fn unprocessed(&self, status: &Status) -> Option<Unprocessed> {
+        if is_connect_error(status) {
+            return (self.start.elapsed() < STALE_ERROR_TIME).then_some(Unprocessed::Unconnected);
+        }
+        Unprocessed::detect(status)
+    }
+
     fn time_left(&self) -> Option<Duration> {
         Some(self.deadline?.saturating_duration_since(Instant::now()))
     }
@@ -164,10 +187,13 @@ impl Unprocessed {
             return Some(Self::Unsent);
         }
 
+        let error =
+            error.source()?.downcast_ref::<h2::Error>().filter(|error| error.is_remote())?;
         // h2 only reports the server's GOAWAY on the streams that it excludes.
-        let error = error.source()?.downcast_ref::<h2::Error>()?;
-        let is_refused = error.is_go_away() || error.reason() == Some(h2::Reason::REFUSED_STREAM);
-        (error.is_remote() && is_refused).then_some(Self::Refused)
+        if error.is_go_away() {
+            return Some(Self::Excluded);
+        }
+        (error.reason() == Some(h2::Reason::REFUSED_STREAM)).then_some(Self::Refused)
     }
 
     #[cfg(not(feature = "client"))]

@@ -7,6 +7,7 @@ mod limits;
 mod messages;
 mod observed;
 mod paging;
+mod request_stream;
 mod retries;
 
 use std::fmt;
@@ -34,6 +35,7 @@ use self::limits::Limits;
 pub use self::messages::Messages;
 use self::observed::{Observed, Oversize};
 pub use self::paging::{ListItems, ListPages, PageFields};
+use self::request_stream::StreamSlot;
 use self::retries::SharedPolicy;
 pub use self::retries::{MethodName, Retries};
 use super::MethodError;
@@ -213,10 +215,14 @@ impl<T: Transport> Client<T> {
     {
         let mut limits = self.prepare(method, Coverage::WholeCall, &mut request);
         let attempts = Attempts::new(method, self.retries.as_deref(), limits.deadline);
-        let call = pin!(attempts.run(request.map(Arc::new), |request| async move {
-            let codec = Shape::UNARY.client_codec(method.path, self.decoded_limit);
-            self.ready().await?.unary(request, method.path(), SharedCodec(codec)).await
-        }));
+        let call = pin!(attempts.run(
+            request.map(Arc::new),
+            |_| true,
+            |request| async move {
+                let codec = Shape::UNARY.client_codec(method.path, self.decoded_limit);
+                self.ready().await?.unary(request, method.path(), SharedCodec(codec)).await
+            }
+        ));
         let response = limits.apply::<_, E>(call).await?;
         limits.span.end(Code::Ok);
         Ok(response)
@@ -235,10 +241,13 @@ impl<T: Transport> Client<T> {
     {
         let mut limits = self.prepare(method, Coverage::WholeCall, &mut request);
         let _requests = CancelOnDrop::new(&mut request);
-        let codec = Shape::CLIENT_STREAM.client_codec(method.path, self.decoded_limit);
-        let call = pin!(async {
-            self.ready().await?.client_streaming(method.label(request), method.path(), codec).await
-        });
+        let attempts = Attempts::new(method, None, limits.deadline);
+        let request = request.map(StreamSlot::new);
+        let call = pin!(attempts.run(request, StreamSlot::is_filled, |request| async move {
+            let codec = Shape::CLIENT_STREAM.client_codec(method.path, self.decoded_limit);
+            let request = request.map(StreamSlot::lend);
+            self.ready().await?.client_streaming(request, method.path(), codec).await
+        }));
         let response = limits.apply::<_, E>(call).await?;
         limits.span.end(Code::Ok);
         Ok(response)
@@ -258,10 +267,17 @@ impl<T: Transport> Client<T> {
         let mut limits = self.prepare(method, self.stream_coverage, &mut request);
         let attempts = Attempts::new(method, self.retries.as_deref(), limits.deadline)
             .with_opening_deadline(limits.opening_deadline);
-        let call = pin!(attempts.run(request.map(Arc::new), |request| async move {
-            let codec = Shape::SERVER_STREAM.client_codec(method.path, self.decoded_limit);
-            self.ready().await?.server_streaming(request, method.path(), SharedCodec(codec)).await
-        }));
+        let call = pin!(attempts.run(
+            request.map(Arc::new),
+            |_| true,
+            |request| async move {
+                let codec = Shape::SERVER_STREAM.client_codec(method.path, self.decoded_limit);
+                self.ready()
+                    .await?
+                    .server_streaming(request, method.path(), SharedCodec(codec))
+                    .await
+            }
+        ));
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, None)))
     }
@@ -279,10 +295,13 @@ impl<T: Transport> Client<T> {
     {
         let mut limits = self.prepare(method, self.stream_coverage, &mut request);
         let requests = CancelOnDrop::new(&mut request);
-        let codec = Shape::DUPLEX.client_codec(method.path, self.decoded_limit);
-        let call = pin!(async {
-            self.ready().await?.streaming(method.label(request), method.path(), codec).await
-        });
+        let attempts = Attempts::new(method, None, limits.deadline);
+        let request = request.map(StreamSlot::new);
+        let call = pin!(attempts.run(request, StreamSlot::is_filled, |request| async move {
+            let codec = Shape::DUPLEX.client_codec(method.path, self.decoded_limit);
+            let request = request.map(StreamSlot::lend);
+            self.ready().await?.streaming(request, method.path(), codec).await
+        }));
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, Some(requests))))
     }

@@ -26,7 +26,7 @@ type PageFuture<R, E> = Pin<Box<dyn Future<Output = PageResult<R, E>> + Send>>;
 ///
 /// It starts at the request's `page_token`, and ends after the last page or the first error. Each
 /// page is an ordinary call with the request's metadata and timeout, and isn't requested until you
-/// ask for it.
+/// ask for it. If the request has a `skip` field, that only applies to the first page.
 ///
 /// If the server repeats a page token or exceeds the [empty page
 /// limit](Self::with_empty_page_limit), the stream fails with an `INTERNAL` [`CallError::Status`].
@@ -58,7 +58,7 @@ pub struct ListItems<R, I, E> {
 pub struct PageFields<Q, R> {
     /// Reads `page_token`, which is empty for the first page.
     pub page_token: fn(&Q) -> &str,
-    /// Writes `page_token`.
+    /// Turns the first request into one for a later page: writes `page_token`, and clears `skip`.
     pub set_page_token: fn(&mut Q, String),
     /// Reads `next_page_token`, which is empty on the last page.
     pub next_page_token: fn(&R) -> &str,
@@ -86,8 +86,8 @@ impl<T: Transport + 'static> Client<T> {
             next_token: Some(page_token(&message).to_owned()),
             request_page: Box::new(move |token| {
                 let mut message = message.clone();
-                // An `optional` token stays unset for the first page.
-                if !token.is_empty() {
+                // The first request is sent as it is. No later one has its token.
+                if token != page_token(&message) {
                     set_page_token(&mut message, token);
                 }
                 let request = Request::from_parts(metadata.clone(), extensions.clone(), message);

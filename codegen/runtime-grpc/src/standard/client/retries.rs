@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 use std::error::Error;
-use std::hash::{BuildHasher, RandomState};
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use tonic::{Code, Status};
 
@@ -142,8 +141,9 @@ impl SharedPolicy {
     pub(super) fn allows(&self, path: &str, error: &CallError<StatusError>, attempts: u32) -> bool {
         let settings = &self.settings;
         let spent_retries = self.spent_points().div_ceil(RETRY_COST);
-        let is_safe = settings.idempotent_paths.contains(path)
-            || (settings.on_connect_error && is_connect_error(error));
+        let is_unsent = matches!(error, CallError::Transport(status) if is_connect_error(status));
+        let is_safe =
+            settings.idempotent_paths.contains(path) || (settings.on_connect_error && is_unsent);
         is_safe
             && (error.is_connection_failure() || settings.codes.contains(&error.code()))
             && attempts < settings.attempts
@@ -182,8 +182,7 @@ impl SharedPolicy {
 }
 
 /// Returns true if no connection was established, so the request can't have been sent.
-fn is_connect_error(error: &CallError<StatusError>) -> bool {
-    let CallError::Transport(status) = error else { return false };
+pub(super) fn is_connect_error(status: &Status) -> bool {
     std::iter::successors(status.source(), |error| (*error).source())
         .any(<dyn Error>::is::<tonic::ConnectError>)
 }
@@ -194,7 +193,6 @@ fn retry_info_delay(status: &Status) -> Option<prost_types::Duration> {
 
 /// Adds up to 40% to a delay. It never subtracts, so the configured backoff is a guarantee.
 fn with_jitter(delay: Duration) -> Duration {
-    // Forked processes share their hash keys, but not the time.
-    let [random, ..] = RandomState::new().hash_one(SystemTime::now()).to_le_bytes();
-    delay + delay.mul_f64(0.4 * f64::from(random) / 256.0)
+    let random = getrandom::u32().unwrap_or_default();
+    delay + delay.mul_f64(0.4 * f64::from(random) / f64::from(u32::MAX))
 }

@@ -113,9 +113,8 @@ impl<Q> Receiver<Q> {
             .message()
             .await?
             .ok_or_else(|| Status::internal("the request has no message"))?;
-        if messages.message().await?.is_some() {
-            return Err(Status::internal("the request has more than one message"));
-        }
+        // This waits for the end of the request. The codec rejects a second message.
+        messages.message().await?;
         check(&message).map(|()| message)
     }
 }

@@ -36,6 +36,10 @@ const MAX_STREAMS: u32 = 200;
 /// Handlers outlive streams that the caller resets, so the limit of streams alone would not limit
 /// them.
 const MAX_REQUESTS: usize = 2 * MAX_STREAMS as usize;
+/// Streams that a caller may reset before the server has accepted them. Beyond that, h2 suspects a
+/// rapid reset attack, and closes the connection with all of its other requests. A busy server
+/// exceeds h2's default of 20 with ordinary timeouts.
+const MAX_EARLY_RESETS: usize = 1000;
 /// Bytes that a caller with HTTP/2 may send before a handler reads them. The budget cannot see
 /// them, but an upload advances by at most this much in each round trip.
 const WINDOW: u32 = 1 << 20;
@@ -263,6 +267,7 @@ fn protocols(header: HeaderLimit, send_timeout: Duration) -> Builder<StreamExecu
         .keep_alive_timeout(ping::answer_timeout(send_timeout));
     http2
         .max_concurrent_streams(MAX_STREAMS)
+        .max_pending_accept_reset_streams(MAX_EARLY_RESETS)
         .max_header_list_size(header.bytes)
         .max_send_buf_size(STREAM_BUFFER);
     http2.initial_connection_window_size(WINDOW).initial_stream_window_size(WINDOW);

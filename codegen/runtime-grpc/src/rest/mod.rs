@@ -22,6 +22,7 @@
 //! | Connect, with [`accept_connect`](RestLayer::accept_connect) | Calls the method |
 //! | Matches a binding | Calls the method, or 400 if input would be [dropped](#rejected-input) |
 //! | Matches a binding's path, but not its HTTP method | 405 |
+//! | A cross-site `POST` with cookies that is neither JSON nor an `HttpBody` | 415 |
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
@@ -51,9 +52,11 @@
 // A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
 // build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
 // for the masks that are sent, and `update_mask` for one that is not. `response` and `error`
-// convert the result. `connect` serves that protocol with the same pieces.
+// convert the result. `connect` serves that protocol with the same pieces. `cross_site` keeps
+// other sites' forms out of both.
 mod builder;
 mod connect;
+mod cross_site;
 mod error;
 mod frames;
 mod losses;
@@ -139,8 +142,8 @@ impl RestLayer {
     ///
     /// A page on another site can send a `GET` or a form without a CORS preflight. So `GET` is
     /// refused with 405 unless the method is unary and its `idempotency_level` is
-    /// `NO_SIDE_EFFECTS`. REST routes on other paths and `HttpBody` uploads still accept any media
-    /// type, so an authenticator that accepts cookies must check `Origin`.
+    /// `NO_SIDE_EFFECTS`. `HttpBody` uploads accept any media type, so check their `Origin` if
+    /// the authenticator accepts cookies.
     ///
     /// For a page on another origin, pass a CORS layer to [`Builder::front_layer`]. To let the page
     /// read metadata, expose its names, with `trailer-` in front of a unary call's trailers.
@@ -326,6 +329,10 @@ fn translate<E: Into<StdError> + Send + 'static>(
         }
         _ => None,
     };
+
+    if cross_site::is_form_post(&request, &matched.route) {
+        return respond(cross_site::refusal(connect));
+    }
 
     // tonic's server starts a timer after this call, and would report its expiry with the HTTP
     // status 200.

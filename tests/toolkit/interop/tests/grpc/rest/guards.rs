@@ -214,6 +214,18 @@ async fn deep_nesting_is_an_error_of_the_caller() {
 }
 
 #[tokio::test]
+async fn an_upload_from_another_site_keeps_its_media_type() {
+    let bindings = counterpart_grpc::rest_bindings! {
+        FILE_DESCRIPTOR_SET;
+        "POST" "/upload" => "/library.v1.Library/WriteFile" body "content",
+    };
+    let upload = Request::post("/upload").header("content-type", "text/plain");
+    let upload = upload.header("cookie", "a=b").header("sec-fetch-site", "cross-site");
+    let mut server = RestLayer::new(bindings).layer(library::service(Library));
+    assert_eq!(server.call(upload.body(text("notes")).unwrap()).await.unwrap().status(), 200);
+}
+
+#[tokio::test]
 async fn a_misspelled_value_does_not_erase_a_field() {
     let patch = |body| {
         outcome(library::service(Library), request("PATCH", "/v1/shelves/1/books/2", text(body)))

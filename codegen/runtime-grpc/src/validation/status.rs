@@ -1,8 +1,7 @@
 //! Violations as a gRPC status.
 //!
-//! A status is sent in headers, and many peers reset a stream whose headers exceed 8 KiB.
-//! Percent-encoding can triple the message, and base64 adds a third to the details, so the limits
-//! below add up to about 7 KiB.
+//! A status is sent in headers. By default, nginx responds with 502 if those exceed 4 KiB, and
+//! counts that as a failure of the server, so any caller could take it out of rotation.
 
 use prost::Message;
 use prost_types::Any;
@@ -15,18 +14,22 @@ use super::rule::{Group, Part};
 use super::violations::{Violation, Violations};
 
 const LONGEST_SUMMARY: usize = 480;
-/// For the violations in both details. The details also repeat the message.
-const LARGEST_DETAILS: usize = 3400;
+/// For the values of the message and details headers. It leaves room for a response's other headers.
+const LARGEST_STATUS: usize = 3400;
+/// The longest note about omitted violations, once it's percent-encoded.
+const LONGEST_NOTE: usize = 60;
+/// For the type URLs, tags and lengths in the details.
+const DETAILS_OVERHEAD: usize = 120;
 
 impl Violations {
     /// Converts the violations into an `INVALID_ARGUMENT` status with `google.rpc.BadRequest` and
     /// `buf.validate.Violations` details.
     ///
-    /// The status is limited to 8 KiB of headers, which is enough for about 20 violations. Its
+    /// The status is limited to 4 KiB of headers, which is enough for about ten violations. Its
     /// message says how many were omitted.
     pub fn into_status(self) -> Status {
-        let (bad_request, violations) = self.details();
         let mut message = format!("invalid request: {}", self.summary(LONGEST_SUMMARY));
+        let (bad_request, violations) = self.details(room_for_violations(&message));
         let omitted = self.found.len() + self.omitted - violations.violations.len();
         if omitted > 0 {
             message.push_str(&format!(" ({omitted} omitted from the details)"));
@@ -40,7 +43,8 @@ impl Violations {
         Status::with_details(Code::InvalidArgument, status.message, encoded.into())
     }
 
-    fn details(&self) -> (pb::BadRequest, WireViolations) {
+    /// Lists violations as long as both details together fit into `room` bytes.
+    fn details(&self, room: usize) -> (pb::BadRequest, WireViolations) {
         let mut field_violations = Vec::new();
         let mut violations = Vec::new();
         let mut size = 0;
@@ -52,7 +56,7 @@ impl Violations {
             let exact = WireViolation::new(violation);
             size += prost::encoding::message::encoded_len(1, &standard);
             size += prost::encoding::message::encoded_len(1, &exact);
-            if size > LARGEST_DETAILS {
+            if size > room {
                 break;
             }
             field_violations.push(standard);
@@ -60,6 +64,16 @@ impl Violations {
         }
         (pb::BadRequest { field_violations }, WireViolations { violations })
     }
+}
+
+/// Returns the bytes that a status with this message has left for violations.
+///
+/// The message is percent-encoded. The details repeat it, and base64 adds a third to them.
+fn room_for_violations(message: &str) -> usize {
+    let escaped = message.bytes().filter(|byte| !byte.is_ascii_alphanumeric()).count();
+    let message_header = message.len() + 2 * escaped + LONGEST_NOTE;
+    let details = LARGEST_STATUS.saturating_sub(message_header) / 4 * 3;
+    details.saturating_sub(message.len() + LONGEST_NOTE + DETAILS_OVERHEAD)
 }
 
 fn any(name: &str, message: &impl Message) -> Any {

@@ -73,14 +73,14 @@ fn further_violations_are_counted() {
     let status = violations.into_status();
     let in_text = status.message().matches("value is required").count();
     let in_details = status.get_details_bad_request().unwrap().field_violations.len();
-    assert!(in_text >= 10 && in_details >= 20, "{in_text}, {in_details}");
+    assert!(in_text >= 10 && in_details >= 9, "{in_text}, {in_details}");
     let counts =
         format!("; and {} more ({} omitted from the details)", 1000 - in_text, 1000 - in_details);
     assert!(status.message().ends_with(&counts), "{}", status.message());
 }
 
 #[test]
-fn a_status_fits_into_the_usual_limit_of_headers() {
+fn a_status_fits_into_the_headers_that_nginx_accepts() {
     let long_keys =
         with_keys((0..200).map(|number| format!("{number}{}", "\u{1}ä".repeat(10_000))));
     let leaf = Branch { tag: Some(Tag::default()), ..Branch::default() };
@@ -89,6 +89,6 @@ fn a_status_fits_into_the_usual_limit_of_headers() {
     let many = Collections { list: vec![Tag::default(); 1000], ..Collections::default() };
     for result in [long_keys.validate(), deep.validate(), many.validate()] {
         let size = header_size(result.unwrap_err().into_status());
-        assert!(size < 7500, "{size}");
+        assert!(size < 3700, "{size}");
     }
 }

@@ -58,10 +58,21 @@ impl Program {
     /// Reads the line `listening on http://ADDRESS` from the piped output. The error is the line
     /// that came instead.
     pub fn read_address(&mut self) -> Result<String, String> {
+        self.read_line_after("listening on http://")
+    }
+
+    /// Reads the next line of the output, and returns what follows `prefix`.
+    ///
+    /// # Errors
+    ///
+    /// If the line doesn't start with `prefix`.
+    pub fn read_line_after(&mut self, prefix: &str) -> Result<String, String> {
         let output = self.0.stdout.as_mut().ok_or("the output is not piped")?;
         let mut line = String::new();
-        BufReader::new(output).read_line(&mut line).map_err(|error| error.to_string())?;
-        line.trim().strip_prefix("listening on http://").map(str::to_owned).ok_or(line)
+        // A larger buffer would swallow later lines.
+        let mut output = BufReader::with_capacity(1, output);
+        output.read_line(&mut line).map_err(|error| error.to_string())?;
+        line.trim().strip_prefix(prefix).map(str::to_owned).ok_or(line)
     }
 
     /// Sends a signal such as `HUP`, and returns true if that succeeds.

@@ -7,13 +7,8 @@ use counterpart_model::Contract;
 pub(crate) fn router(contract: &Contract, api: &str, app: &str) -> String {
     let router = router_outline(contract);
     let path = format!("{api}::server::{}", router.name);
-    let keys = format!("{api}::counterpart::server::CursorKeys");
     let cursor_keys = format!(
-        "{{
-            // Load these keys from a secret store, so that cursors outlive the process.
-            let keys = {keys}::generate(\"first\").and_then(|keys| {keys}::parse(&keys));
-            keys.expect(\"the system provides random bytes\")
-        }}"
+        r#"{api}::counterpart::server::CursorKeys::from_env("CURSOR_KEYS").expect("invalid CURSOR_KEYS")"#
     );
 
     // With this constructor, the service needs no change for a further trait.

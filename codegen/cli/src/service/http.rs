@@ -38,6 +38,15 @@ const READINESS_LINES: [&str; 2] = [
     "\nPoint your load balancer's health check at `/readyz`, which fails during that delay.\n",
 ];
 
+/// The end of the README's table of variables, and what follows it if the contract has cursors.
+const LAST_VARIABLE: &str = "SIGTERM or Ctrl-C | `0` | `5` |\n";
+const CURSOR_KEYS: &str = "\
+| `CURSOR_KEYS` | Secret keys for pagination cursors, one per line; the first encrypts new cursors | A random key | A random key |
+
+Set the same `CURSOR_KEYS` in every replica, or cursors fail after a restart and on other replicas.
+To create a key, run `echo \"first:$(openssl rand -base64 32 | tr '+/' '-_')\"`.
+";
+
 /// The same URL in the README.
 const SERVES: &str = "serves http://127.0.0.1:8080";
 
@@ -82,6 +91,10 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Option<Code> {
              `.with_readiness(PATH)` with an unused path in `src/main.rs`"
         );
         parts.extend(READINESS_LINES.map(|line| (line, String::new())));
+    }
+
+    if router_outline(contract).cursor_keys.is_some() {
+        parts.push((LAST_VARIABLE, format!("{LAST_VARIABLE}{CURSOR_KEYS}")));
     }
 
     let mut templates = TEMPLATES.to_vec();

@@ -22,6 +22,8 @@ USER 65534:65534
 ENV SHUTDOWN_DELAY_SECONDS=5
 # Idle connections must stay open longer than at the load balancer.
 ENV IDLE_TIMEOUT_SECONDS=620
+# Don't `EXPOSE` this port: a proxy such as Traefik could pick it for the API's traffic.
+ENV METRICS_PORT=9464
 ENV ADDRESS=0.0.0.0
 ENV PORT=8080
 EXPOSE 8080

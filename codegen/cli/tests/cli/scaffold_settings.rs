@@ -74,6 +74,17 @@ fn init_says_when_the_contract_displaces_the_readiness_endpoint() {
 }
 
 #[test]
+fn a_service_with_cursors_reads_and_lists_their_keys() {
+    let paged = read(&counterpart_test_support::root(), "tests/toolkit/constructs/cursors.yaml");
+    for (document, expected) in [(paged.as_str(), true), (DOCUMENT, false)] {
+        let root = init("scaffold-cursors", document, URL);
+        for file in ["src/lib.rs", "README.md"] {
+            assert_eq!(read(&root, file).contains("CURSOR_KEYS"), expected, "{file}");
+        }
+    }
+}
+
+#[test]
 fn workflows_cache_the_build() {
     for (file, contract) in [("shop.yaml", DOCUMENT), ("stock.proto", PROTO)] {
         let root = empty("scaffold-cache");
@@ -91,7 +102,13 @@ fn images_set_one_variable_per_line() {
     let root = init("scaffold-images", DOCUMENT, URL);
     assert_eq!(
         variables(&read(&root, "Dockerfile")),
-        ["SHUTDOWN_DELAY_SECONDS=5", "IDLE_TIMEOUT_SECONDS=620", "ADDRESS=0.0.0.0", "PORT=8080"]
+        [
+            "SHUTDOWN_DELAY_SECONDS=5",
+            "IDLE_TIMEOUT_SECONDS=620",
+            "METRICS_PORT=9464",
+            "ADDRESS=0.0.0.0",
+            "PORT=8080"
+        ]
     );
 
     let root = empty("scaffold-images-grpc");
@@ -99,7 +116,7 @@ fn images_set_one_variable_per_line() {
     run(&root, &format!("init stock.proto --runtime {URL}"), 0);
     assert_eq!(
         variables(&read(&root, "Dockerfile")),
-        ["SHUTDOWN_DELAY_SECONDS=5", "ADDRESS=0.0.0.0", "PORT=50051"]
+        ["SHUTDOWN_DELAY_SECONDS=5", "METRICS_PORT=9464", "ADDRESS=0.0.0.0", "PORT=50051"]
     );
 }
 

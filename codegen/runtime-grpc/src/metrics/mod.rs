@@ -10,20 +10,26 @@ use std::task::{Context, Poll};
 use bytes::Bytes;
 use prometheus_client::encoding::prometheus_text;
 use prometheus_client::registry::Registry;
+use tokio::net::TcpListener;
 use tonic::codegen::http::{Method, Request, Response};
 use tonic::codegen::{Body as HttpBody, Service, StdError};
+use tonic::service::Routes;
 use tower_layer::Layer;
 
 use self::response::{ActiveCall, ResponseBody, ResponseFuture};
 use self::table::Table;
+use crate::listener::incoming;
 use crate::shared_port::{bar_from_services, is_grpc};
 
 /// A server layer that counts and times calls. Clones share their values.
 ///
 /// ```
 /// # use counterpart_grpc::standard as grpc;
+/// # fn run(metrics_listener: tokio::net::TcpListener) {
 /// let metrics = grpc::RequestMetrics::default();
-/// let server = grpc::server().accept_http1(true).layer(metrics.with_endpoint());
+/// tokio::spawn(metrics.clone().serve(metrics_listener));
+/// let server = grpc::server().layer(metrics);
+/// # }
 /// ```
 ///
 /// `counterpart_grpc_requests_total` counts finished calls.
@@ -56,7 +62,14 @@ pub struct RequestMetrics {
 }
 
 impl RequestMetrics {
-    /// Also serves `GET /metrics`, without authentication. Scrapers need `accept_http1(true)`.
+    /// Serves `GET /metrics` on a port of its own, until the future is dropped.
+    pub async fn serve(self, listener: TcpListener) -> Result<(), tonic::transport::Error> {
+        let mut server = crate::standard::server().accept_http1(true).layer(self.with_endpoint());
+        server.add_routes(Routes::default()).serve_with_incoming(incoming(listener)).await
+    }
+
+    /// Also serves `GET /metrics` on the API's port, to anyone who can reach it. Scrapers need
+    /// `accept_http1(true)`.
     ///
     /// A REST route in the contract that matches `/metrics` takes precedence.
     #[must_use]
@@ -66,7 +79,7 @@ impl RequestMetrics {
 
     /// Returns the metrics in the Prometheus text format (version 0.0.4), followed by `others`.
     ///
-    /// Use this to serve them on another port, or together with your own metrics.
+    /// Use this to serve them together with your own metrics.
     pub fn render(&self, others: &str) -> String {
         let mut registry = Registry::default();
         registry.register_collector(Box::new(Arc::clone(&self.table)));

@@ -74,14 +74,16 @@ fn grpcurl_uses_a_new_service() {
     });
     sandbox.run("cd grpc-shop && cargo build --quiet");
     let mut command = Command::new(sandbox.program("grpc-shop"));
-    command.env_remove("RUST_LOG");
+    command.env_remove("RUST_LOG").env("METRICS_PORT", "0");
     let command =
         command.env("ADDRESS", "127.0.0.1:0").env("SHUTDOWN_SECONDS", "2").stdout(Stdio::piped());
     let mut server = Program::start(command);
     let address = server.read_address().unwrap();
+    let metrics_url = server.read_line_after("metrics on http://").unwrap();
     let client = Grpcurl { program: &grpcurl, address: &address };
     insta::assert_snapshot!(client.session());
-    let metrics = scrape(&address);
+    assert!(scrape(&address).starts_with("HTTP/1.0 404"));
+    let metrics = scrape(metrics_url.strip_suffix("/metrics").unwrap());
     assert!(metrics.contains(r#"status="NOT_FOUND",error="OrderNotFound"} 1"#), "{metrics}");
     stops_despite_an_open_stream(&client, &mut server);
 

@@ -79,6 +79,8 @@ pub(crate) fn start_like_the_image(project: &Path, program: &Path, address: Sock
     let mut command = Command::new(program);
     command.envs(variables).env("ADDRESS", address.ip().to_string());
     command.env("PORT", address.port().to_string());
+    // Unlike containers, the copies share their ports.
+    command.env("METRICS_PORT", "0");
     let mut server = Program::start(command.stdout(Stdio::piped()));
     assert_eq!(server.read_address(), Ok(address.to_string()));
 

@@ -36,6 +36,7 @@ pub struct Server {
     names: Vec<&'static str>,
     health: HealthReporter,
     shutdown_delay: Duration,
+    metrics_listener: Option<TcpListener>,
 }
 
 impl Server {
@@ -50,7 +51,7 @@ impl Server {
             .add_service(health_service)
             .add_service(reflection(&names).build_v1()?)
             .add_service(reflection(&names).build_v1alpha()?);
-        Ok(Self { routes, names, health, shutdown_delay: Duration::ZERO })
+        Ok(Self { routes, names, health, shutdown_delay: Duration::ZERO, metrics_listener: None })
     }
 
     /// Returns true if a service is registered under this fully qualified name.
@@ -63,6 +64,12 @@ impl Server {
     /// This gives load balancers time to notice and stop sending traffic.
     pub fn with_shutdown_delay(mut self, delay: Duration) -> Self {
         self.shutdown_delay = delay;
+        self
+    }
+
+    /// Serves Prometheus metrics at `/metrics` on this listener, which API callers shouldn't reach.
+    pub fn with_metrics_on(mut self, listener: TcpListener) -> Self {
+        self.metrics_listener = Some(listener);
         self
     }
 
@@ -80,6 +87,11 @@ impl Server {
         stop: impl Future<Output = ()>,
         grace: Duration,
     ) -> Result<(), Box<dyn Error>> {
+        let metrics = grpc::RequestMetrics::default();
+        if let Some(listener) = self.metrics_listener {
+            tokio::spawn(metrics.clone().serve(listener));
+        }
+
         let stopping = tokio::sync::Notify::new();
         let connections = grpc::incoming(listener);
         // Serve `/healthz` and `/readyz` without authentication, and raise the limit on open files.
@@ -87,10 +99,14 @@ impl Server {
         // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = lifecycle.attach(grpc::server())
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
-            // Serve `/metrics` without authentication. Scrapers need HTTP/1 to reach it.
-            .accept_http1(true)
-            .layer(grpc::RequestMetrics::default().with_endpoint())
+            .layer(metrics)
             .add_routes(self.routes);
+        let serving = async {
+            let result = router.serve_with_incoming_shutdown(connections, stopping.notified()).await;
+            // A write keeps running after its caller has gone.
+            grpc::wait_for_writes().await;
+            result
+        };
         let deadline = async {
             stop.await;
             lifecycle.begin_shutdown();
@@ -101,7 +117,7 @@ impl Server {
             tokio::time::sleep(grace).await;
         };
         tokio::select! {
-            result = router.serve_with_incoming_shutdown(connections, stopping.notified()) => result?,
+            result = serving => result?,
             () = deadline => tracing::warn!("shutdown timed out while calls are still running"),
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! Serves the API. The README lists the environment variables that configure it.
 
 use std::error::Error;
-use std::net::Ipv6Addr;
+use std::net::{Ipv6Addr, SocketAddr};
 use std::time::Duration;
 
 use my_service::{App, Server};
@@ -17,10 +17,15 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let delay = seconds("SHUTDOWN_DELAY_SECONDS", 0)?;
     let grace = seconds("SHUTDOWN_SECONDS", 10)?;
 
-    let server = Server::new(App::default()).await?.with_shutdown_delay(delay);
+    let mut server = Server::new(App::default()).await?.with_shutdown_delay(delay);
     let stop = stop_signal()?;
     let listener = TcpListener::bind(&address).await.map_err(|error| format!("failed to listen on {address}: {error}"))?;
+    let metrics_listener = listen_for_metrics(listener.local_addr()?).await?;
     println!("listening on http://{}", listener.local_addr()?);
+    if let Some(listener) = metrics_listener {
+        println!("metrics on http://{}/metrics", listener.local_addr()?);
+        server = server.with_metrics_on(listener);
+    }
     server.serve(listener, stop, grace).await
 }
 
@@ -50,6 +55,14 @@ fn listen_address() -> Result<String, String> {
     } else {
         Ok(format!("{address}:{}", port?))
     }
+}
+
+/// Listens on `METRICS_PORT` at the API's host, if that variable is set.
+async fn listen_for_metrics(mut address: SocketAddr) -> Result<Option<TcpListener>, String> {
+    let Ok(port) = std::env::var("METRICS_PORT") else { return Ok(None) };
+    let port = port.parse().map_err(|error| format!("METRICS_PORT must be a number from 0 to 65535: {error}"))?;
+    address.set_port(port);
+    TcpListener::bind(address).await.map(Some).map_err(|error| format!("failed to listen on {address}: {error}"))
 }
 
 /// Reads a number of seconds from an environment variable.

@@ -1,7 +1,7 @@
 //! Serves the API. The README lists the environment variables that configure it.
 
 use std::error::Error;
-use std::net::Ipv6Addr;
+use std::net::{Ipv6Addr, SocketAddr};
 use std::time::Duration;
 
 use my_service_api::counterpart::server::{ConnectionLimits, serve};
@@ -18,18 +18,24 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let service = my_service::App::default().into_service();
 
     let listener = TcpListener::bind(&address).await.map_err(|error| format!("failed to listen on {address}: {error}"))?;
+    let metrics_listener = listen_for_metrics(listener.local_addr()?).await?;
     println!("listening on http://{}", listener.local_addr()?);
 
-    // Runs until SIGTERM or Ctrl-C. The endpoints added here don't require authentication.
+    // The health and docs endpoints don't require authentication.
     // For custom layers or routes, serve an `axum::Router` built from a clone of the service, and
     // add `.with_refusals_of(service)` so that overload responses still match the contract.
-    serve(listener, service)
+    let mut server = serve(listener, service)
         .with_limits(limits)
         .with_health("/healthz")
         .with_readiness("/readyz")
-        .with_docs(include_str!("../api/openapi.json"))
-        .with_metrics()
-        .await?;
+        .with_docs(include_str!("../api/openapi.json"));
+    if let Some(listener) = metrics_listener {
+        println!("metrics on http://{}/metrics", listener.local_addr()?);
+        server = server.with_metrics_on(listener);
+    }
+
+    // Runs until SIGTERM or Ctrl-C.
+    server.await?;
     Ok(())
 }
 
@@ -45,6 +51,14 @@ fn listen_address() -> Result<String, String> {
     } else {
         Ok(format!("{address}:{}", port?))
     }
+}
+
+/// Listens on `METRICS_PORT` at the API's host, if that variable is set.
+async fn listen_for_metrics(mut address: SocketAddr) -> Result<Option<TcpListener>, String> {
+    let Ok(port) = std::env::var("METRICS_PORT") else { return Ok(None) };
+    let port = port.parse().map_err(|error| format!("METRICS_PORT must be a number from 0 to 65535: {error}"))?;
+    address.set_port(port);
+    TcpListener::bind(address).await.map(Some).map_err(|error| format!("failed to listen on {address}: {error}"))
 }
 
 /// Reads a number of seconds from an environment variable.

@@ -63,6 +63,22 @@ impl CursorKeys {
         }
     }
 
+    /// [Parses](Self::parse) the keys in an environment variable.
+    ///
+    /// If the variable is unset, this logs a warning and generates a key. Cursors then only work in
+    /// this process, which suits tests and development.
+    pub fn from_env(variable: &str) -> Result<Self, InvalidKeys> {
+        if let Some(text) = std::env::var_os(variable) {
+            let text =
+                text.to_str().ok_or_else(|| InvalidKeys("the text isn't UTF-8".to_owned()))?;
+            return Self::parse(text);
+        }
+        tracing::warn!(
+            "`{variable}` is unset, so cursors won't survive a restart or work on other replicas"
+        );
+        Self::parse(&Self::generate("temporary")?)
+    }
+
     /// Generates a new key as a string that you can store and [parse](Self::parse) later.
     pub fn generate(id: &str) -> Result<String, InvalidKeys> {
         let mut bytes = [0; 32];

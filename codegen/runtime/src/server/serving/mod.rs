@@ -124,8 +124,12 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::{fmt, io};
 use tokio::net::TcpListener;
+use tokio::task::JoinSet;
 
 type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
+
+/// The connections to the metrics port. They count among the application's open files.
+const METRICS_CONNECTIONS: usize = 64;
 
 /// Serves a [`Service`] or an [`axum::Router`] until SIGTERM or Ctrl-C.
 ///
@@ -157,7 +161,13 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// metrics.
 pub fn serve(listener: TcpListener, app: impl Servable) -> Serve {
     let site = Site::new(App::new(app));
-    Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
+    Serve {
+        listener,
+        site,
+        limits: ConnectionLimits::default(),
+        shutdown: None,
+        metrics_server: None,
+    }
 }
 
 /// A server that runs when awaited. Created by [`serve`].
@@ -173,14 +183,16 @@ pub fn serve(listener: TcpListener, app: impl Servable) -> Serve {
 /// no setting to exclude individual paths.
 ///
 /// The docs and metrics paths are fixed, and aren't affected by a base path or nesting prefix. To
-/// keep them private, block them at your proxy, or only call `with_docs` in development. You can
-/// also add a router layer that requires a password for these paths.
+/// keep the docs private, block them at your proxy, or only call `with_docs` in development. You can
+/// also add a router layer that requires a password for them.
 #[must_use = "a server runs when it is awaited"]
 pub struct Serve {
     listener: TcpListener,
     site: Site,
     limits: ConnectionLimits,
     shutdown: Option<Boxed<()>>,
+    /// Serves the metrics on their own port until it's dropped.
+    metrics_server: Option<Boxed<()>>,
 }
 
 impl Serve {
@@ -265,20 +277,31 @@ impl Serve {
         self
     }
 
-    /// Serves per-operation request counts and durations at `/metrics`, for Prometheus.
+    /// Serves per-operation request counts and durations for Prometheus, at `/metrics` on a port of
+    /// their own. That port stays open until the shutdown is complete.
     ///
     /// `counterpart_http_requests_total` counts requests by operation, status and problem code.
     /// `counterpart_http_request_duration_seconds` is a per-operation histogram of the time taken
     /// to start responding, with buckets from 5 ms to 10 s. For your own routes and unknown paths,
     /// the operation is `none`.
     ///
-    /// The names, labels and buckets are fixed, and metrics are served on the same port as the API.
-    /// To change any of that, or to use OpenTelemetry metrics, omit `with_metrics` and record each
-    /// request's operation in a layer.
+    /// The names, labels and buckets are fixed. To change them, or to use OpenTelemetry metrics,
+    /// record each request's operation in a layer instead.
     ///
-    /// You can't add custom metrics to `/metrics`, so serve them at a different path.
+    /// You can't add custom metrics to `/metrics`, so serve them separately.
+    pub fn with_metrics_on(mut self, listener: TcpListener) -> Self {
+        let site = Arc::new(Site::for_metrics(self.site.metrics.get_or_insert_default().clone()));
+        let limits =
+            ConnectionLimits { connections: METRICS_CONNECTIONS, ..ConnectionLimits::default() };
+        let never = Box::pin(std::future::pending());
+        self.metrics_server = Some(Box::pin(serve_site(listener, site, limits, never)));
+        self
+    }
+
+    /// Like [`with_metrics_on`](Self::with_metrics_on), but serves `/metrics` on the API's port, to
+    /// anyone who can reach it.
     pub fn with_metrics(mut self) -> Self {
-        self.site.metrics = Some(RequestMetrics::default());
+        self.site.metrics_page = Some(self.site.metrics.get_or_insert_default().clone());
         self
     }
 
@@ -289,31 +312,48 @@ impl Serve {
     }
 
     async fn run(mut self) -> io::Result<()> {
+        // Dropping the set aborts its task.
+        let mut tasks = JoinSet::new();
+        if let Some(server) = self.metrics_server {
+            tasks.spawn(server);
+        }
+
         self.site.prefer_declared_health();
         let site = Arc::new(self.site);
         let limits = open_files::fit(self.limits);
-        let header_limit = HeaderLimit::accepted(&limits).with_margin();
-        let responder = site.clone();
-        let respond = move |request, peer| responder.clone().respond(request, peer);
         if let Some(shutdown) = self.shutdown {
-            let shutdown = site.fail_readiness_after(shutdown);
-            accept_until(self.listener, limits, header_limit, respond, shutdown).await;
+            serve_site(self.listener, site, limits, shutdown).await;
             return Ok(());
         }
+
         let mut signals = Signals::listen()?;
         let (stop, stopped) = tokio::sync::oneshot::channel();
-        let first_signal = site.fail_readiness_after(async { drop(stopped.await) });
+        let first_signal = Box::pin(async { drop(stopped.await) });
         let second_signal = async {
             signals.next().await;
             let _ = stop.send(());
             signals.next().await;
         };
         tokio::select! {
-            () = accept_until(self.listener, limits, header_limit, respond, first_signal) => {}
+            () = serve_site(self.listener, site, limits, first_signal) => {}
             () = second_signal => tracing::warn!("second signal; closing connections"),
         }
         Ok(())
     }
+}
+
+/// Serves a site until `shutdown` completes and its requests have ended.
+async fn serve_site(
+    listener: TcpListener,
+    site: Arc<Site>,
+    limits: ConnectionLimits,
+    shutdown: Boxed<()>,
+) {
+    let header_limit = HeaderLimit::accepted(&limits).with_margin();
+    let responder = site.clone();
+    let respond = move |request, peer| responder.clone().respond(request, peer);
+    accept_until(listener, limits, header_limit, respond, site.fail_readiness_after(shutdown))
+        .await;
 }
 
 impl IntoFuture for Serve {

@@ -22,7 +22,10 @@ pub(super) struct Site {
     /// True from the start of the shutdown, when the readiness endpoint begins to fail.
     is_stopping: AtomicBool,
     pub(super) docs: Option<Docs>,
+    /// Counts the requests.
     pub(super) metrics: Option<RequestMetrics>,
+    /// What `/metrics` shows, if this site has that page.
+    pub(super) metrics_page: Option<RequestMetrics>,
 }
 
 /// The health endpoint or the readiness endpoint.
@@ -65,7 +68,13 @@ impl Site {
             is_stopping: AtomicBool::new(false),
             docs: None,
             metrics: None,
+            metrics_page: None,
         }
+    }
+
+    /// A site that has nothing but `/metrics`.
+    pub(super) fn for_metrics(metrics: RequestMetrics) -> Self {
+        Self { metrics_page: Some(metrics), ..Self::new(App::new(axum::Router::new())) }
     }
 
     /// Lets an operation of the contract take precedence over a health or readiness endpoint with
@@ -128,7 +137,7 @@ impl Site {
         match page {
             Page::Health { .. } => Some(Health::response()),
             Page::Stopping => Some(Health::stopping_response()),
-            Page::Metrics => self.metrics.as_ref().map(|metrics| metrics.response("")),
+            Page::Metrics => self.metrics_page.as_ref().map(|metrics| metrics.response("")),
             Page::Docs(page) => self.docs.as_ref().map(|docs| page.response(docs.document)),
         }
     }

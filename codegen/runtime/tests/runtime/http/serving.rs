@@ -5,7 +5,7 @@ use super::shop::Shop;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::routing::{any, get};
-use counterpart::server::{ConnectionLimits, Serve, serve};
+use counterpart::server::{ConnectionLimits, CursorKeys, Serve, serve};
 use hyper::client::conn::http2::{Builder, SendRequest};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use std::io::ErrorKind;
@@ -373,6 +373,13 @@ async fn limits_of_zero_get_a_warning() {
 }
 
 #[tokio::test]
+async fn cursor_keys_are_only_generated_if_their_variable_is_unset() {
+    let log = logged(async { drop(CursorKeys::from_env("UNSET_CURSOR_KEYS").unwrap()) }).await;
+    assert!(log.contains("WARN") && log.contains("`UNSET_CURSOR_KEYS` is unset"), "{log}");
+    assert!(CursorKeys::from_env("PATH").unwrap_err().to_string().starts_with("line 1 "));
+}
+
+#[tokio::test]
 async fn pages_are_optional_and_yield_to_the_application() {
     let plain = Running::with(Shop::default().service(), |server| server).await;
     let full =
@@ -397,6 +404,23 @@ async fn pages_are_optional_and_yield_to_the_application() {
         assert!(full.get(path).await.contains(text), "{path}");
         assert!(own.get(path).await.ends_with("mine"), "{path}");
     }
+}
+
+#[tokio::test]
+async fn metrics_can_have_a_port_of_their_own() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap();
+    let server =
+        Running::with(Shop::default().service(), |server| server.with_metrics_on(listener)).await;
+    let get = async |path: &str| {
+        let request = format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n");
+        rest(send(address, &request).await).await
+    };
+
+    server.get("/v1/pets").await;
+    assert!(get("/metrics").await.contains(r#"seconds_count{operation="ListPets"} 1"#));
+    assert!(get("/v1/pets").await.starts_with("HTTP/1.1 404 "));
+    assert!(server.get("/metrics").await.starts_with("HTTP/1.1 404 "));
 }
 
 #[tokio::test]

@@ -7,10 +7,12 @@ use crate::generated::services::shop;
 use bytes::Bytes;
 use counterpart_grpc::STREAM_WINDOW;
 use counterpart_test_support::wait::eventually;
+use tokio::io::AsyncWriteExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_stream::StreamExt;
 use tonic::service::Routes;
 
+use crate::resending::{HEADERS, RST_STREAM, SETTINGS, frame, read_frame};
 use crate::shop::{Shop, connect, item, serve};
 
 /// An empty message in a frame of its own, as grpc-go sends it. tonic would put many into one
@@ -79,6 +81,66 @@ async fn a_slow_caller_makes_the_server_wait() {
     let ok = [(http::HeaderName::from_static("grpc-status"), http::HeaderValue::from_static("0"))];
     responses.send_trailers(ok.into_iter().collect()).unwrap();
     assert_eq!(reading.await.unwrap(), FRAMES);
+}
+
+#[tokio::test]
+async fn calls_that_are_cancelled_before_they_start_keep_the_connection() {
+    let socket = TcpStream::connect(serve(Routes::new(shop::service(Shop::default())))).await;
+    assert!(survives_early_resets(socket.unwrap(), 500).await);
+}
+
+#[tokio::test]
+async fn a_flood_of_cancelled_calls_loses_its_connection() {
+    let socket = TcpStream::connect(serve(Routes::new(shop::service(Shop::default())))).await;
+    assert!(!survives_early_resets(socket.unwrap(), 1001).await);
+}
+
+#[tokio::test]
+async fn the_http_server_keeps_such_a_connection_too() {
+    for (resets, survives) in [(500, true), (1001, false)] {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let socket = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+        let server = counterpart::server::serve(listener, axum::Router::new());
+        tokio::spawn(server.with_shutdown(std::future::pending()).into_future());
+        assert_eq!(survives_early_resets(socket, resets).await, survives);
+    }
+}
+
+/// Sends requests and their cancellations in one write, as a busy server finds them. Returns true
+/// if the request after them gets a response.
+async fn survives_early_resets(mut socket: TcpStream, resets: u32) -> bool {
+    // `GET http:///`, from HPACK's static table.
+    let request = |stream: u32| {
+        const END_STREAM_AND_HEADERS: u8 = 5;
+        let head = [0, 0, 3, HEADERS, END_STREAM_AND_HEADERS];
+        [&head[..], &stream.to_be_bytes(), &[0x82, 0x86, 0x84]].concat()
+    };
+    let mut bytes = [&b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"[..], &frame(SETTINGS, 0, &[])].concat();
+    let last = 2 * resets + 1;
+    for stream in (1..last).step_by(2) {
+        bytes.extend(request(stream));
+        bytes.extend(frame(RST_STREAM, stream, &[h2::Reason::CANCEL.into()]));
+    }
+    bytes.extend(request(last));
+    socket.write_all(&bytes).await.unwrap();
+
+    while let Ok((kind, stream)) = read_frame(&mut socket).await {
+        if (kind, stream) == (HEADERS, last) {
+            return true;
+        }
+    }
+    false
+}
+
+#[test]
+fn a_url_with_a_path_is_rejected() {
+    for url in ["http://shop/staging", "https://shop:50051/staging/"] {
+        let error = grpc::endpoint(url).unwrap_err().to_string();
+        assert!(error.contains("`with_origin`"), "{error}");
+    }
+    for url in ["http://shop", "http://shop/", "unix:///run/shop.sock"] {
+        grpc::endpoint(url).unwrap();
+    }
 }
 
 #[tokio::test]

@@ -16,6 +16,7 @@ use crate::shop::{Shop, serve_with};
 const BINDINGS: RestBindings = rest_bindings! {
     FILE_DESCRIPTOR_SET;
     "POST" "/items" => "/shop.v1.Shop/Get" body "*",
+    "PUT" "/items" => "/shop.v1.Shop/Get" body "*",
     "POST" "/trades" => "/shop.v1.Shop/Trade" body "*",
 };
 
@@ -61,7 +62,7 @@ impl Caller {
     }
 }
 
-fn head(path: &str, media_type: &str, length: usize) -> String {
+pub(crate) fn head(path: &str, media_type: &str, length: usize) -> String {
     format!(
         "POST {path} HTTP/1.1\r\nhost: shop\r\ncontent-type: {media_type}\r\n\
          content-length: {length}\r\n\r\n"
@@ -83,6 +84,50 @@ async fn serve(routes: Routes, metrics: RequestMetrics) -> SocketAddr {
 
 fn open_shop() -> Routes {
     Routes::new(shop::service(Shop::default()))
+}
+
+#[tokio::test]
+async fn another_site_cannot_post_a_form_with_cookies() {
+    let address = serve(open_shop(), RequestMetrics::default()).await;
+    let foreign = "cookie: a=b\r\nsec-fetch-site: cross-site";
+    let typed = |media_type: &str| format!("{foreign}\r\ncontent-type: {media_type}");
+    for (method, headers, body, status) in [
+        ("POST", typed("text/plain"), "{}", 415),
+        ("POST", typed("text/plain; a=application/json"), "{}", 415),
+        ("POST", typed("text/plain,a+json"), "{}", 415),
+        ("POST", typed("application/x-www-form-urlencoded"), "", 415),
+        ("POST", foreign.to_owned(), "{}", 415),
+        ("POST", foreign.to_owned(), "", 415),
+        ("POST", typed("Application/JSON; charset=utf-8"), "{}", 200),
+        ("PUT", typed("text/plain"), "{}", 200),
+        ("POST", "cookie: a=b\r\nsec-fetch-site: same-origin".to_owned(), "{}", 200),
+        ("POST", "cookie: a=b".to_owned(), "{}", 200),
+        ("POST", "sec-fetch-site: cross-site".to_owned(), "{}", 200),
+    ] {
+        let length = body.len();
+        let head = format!("{method} /items HTTP/1.1\r\nhost: shop\r\ncontent-length: {length}");
+        let mut caller = Caller::connect(address).await;
+        caller.send(&format!("{head}\r\n{headers}\r\n\r\n{body}")).await;
+        let response = caller.response().await;
+        assert!(response.starts_with(&format!("HTTP/1.1 {status}")), "{headers}: {response}");
+    }
+}
+
+#[tokio::test]
+async fn metrics_can_have_a_port_of_their_own() {
+    let metrics = RequestMetrics::default();
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let mut scraper = Caller::connect(listener.local_addr().unwrap()).await;
+    tokio::spawn(metrics.clone().serve(listener));
+    let mut caller = Caller::connect(serve(open_shop(), metrics).await).await;
+    caller.post("/items", "application/json", "{}").await;
+
+    let scrape = "GET /metrics HTTP/1.1\r\nhost: shop\r\n\r\n";
+    caller.send(scrape).await;
+    assert!(caller.response().await.starts_with("HTTP/1.1 404"));
+    scraper.send(scrape).await;
+    let page = scraper.response().await;
+    assert!(page.contains(r#"{method="shop.v1.Shop/Get",status="OK",error="none"} 1"#), "{page}");
 }
 
 #[tokio::test]

@@ -3,6 +3,7 @@
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod abandoned;
 mod backends;
 mod calls;
 mod client_failures;

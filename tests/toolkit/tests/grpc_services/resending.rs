@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::task::{Context, Poll};
 use std::time::Duration;
 
+use hyper_util::rt::TokioIo;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tonic::service::Routes;
@@ -15,9 +17,9 @@ use crate::retries::entry;
 use crate::shop::{Shop, connect, item, serve_with};
 
 const DATA: u8 = 0;
-const HEADERS: u8 = 1;
-const RST_STREAM: u8 = 3;
-const SETTINGS: u8 = 4;
+pub(crate) const HEADERS: u8 = 1;
+pub(crate) const RST_STREAM: u8 = 3;
+pub(crate) const SETTINGS: u8 = 4;
 const GOAWAY: u8 = 7;
 
 /// How the server responds to every request.
@@ -26,6 +28,8 @@ enum Reaction {
     Reset(h2::Reason),
     /// Sends a GOAWAY that excludes the request.
     GoAwayBefore,
+    /// Excludes the first request with a GOAWAY, and refuses the others.
+    GoAwayThenRefuse,
     /// Sends a GOAWAY that includes the request, and disconnects.
     GoAwayAfter(h2::Reason),
     Disconnect,
@@ -35,10 +39,19 @@ enum Reaction {
     RespondThenGoAway,
 }
 
-fn frame(kind: u8, stream: u32, words: &[u32]) -> Vec<u8> {
+pub(crate) fn frame(kind: u8, stream: u32, words: &[u32]) -> Vec<u8> {
     let mut bytes = vec![0, 0, u8::try_from(4 * words.len()).unwrap(), kind, 0];
     bytes.extend([stream].iter().chain(words).flat_map(|word| word.to_be_bytes()));
     bytes
+}
+
+/// Returns the kind and the stream of the next frame.
+pub(crate) async fn read_frame(socket: &mut TcpStream) -> std::io::Result<(u8, u32)> {
+    let [_, high, low, kind] = socket.read_u32().await?.to_be_bytes();
+    let _flags = socket.read_u8().await?;
+    let stream = socket.read_u32().await?;
+    socket.read_exact(&mut vec![0; u16::from_be_bytes([high, low]).into()]).await?;
+    Ok((kind, stream))
 }
 
 /// Returns the headers and the empty message of a response, without its trailers.
@@ -60,18 +73,19 @@ async fn react(
     socket.read_exact(&mut preface).await?;
     socket.write_all(&frame(SETTINGS, 0, &[])).await?;
     loop {
-        let [_, high, low, kind] = socket.read_u32().await?.to_be_bytes();
-        let _flags = socket.read_u8().await?;
-        let stream = socket.read_u32().await?;
-        socket.read_exact(&mut vec![0; u16::from_be_bytes([high, low]).into()]).await?;
+        let (kind, stream) = read_frame(&mut socket).await?;
         if kind != HEADERS {
             continue;
         }
 
-        requests.fetch_add(1, Ordering::SeqCst);
+        let is_first = requests.fetch_add(1, Ordering::SeqCst) == 0;
         let reply = match reaction {
             Reaction::Reset(reason) => frame(RST_STREAM, stream, &[reason.into()]),
             Reaction::GoAwayBefore => frame(GOAWAY, 0, &[0, 0]),
+            Reaction::GoAwayThenRefuse if is_first => frame(GOAWAY, 0, &[0, 0]),
+            Reaction::GoAwayThenRefuse => {
+                frame(RST_STREAM, stream, &[h2::Reason::REFUSED_STREAM.into()])
+            }
             Reaction::GoAwayAfter(reason) => frame(GOAWAY, 0, &[stream, reason.into()]),
             Reaction::Disconnect => return Ok(()),
             Reaction::RespondThenRefuse => {
@@ -106,6 +120,7 @@ async fn without_a_policy_only_unprocessed_requests_are_resent() {
     for (reaction, expected) in [
         (Reaction::Reset(h2::Reason::REFUSED_STREAM), 2),
         (Reaction::GoAwayBefore, 2),
+        (Reaction::GoAwayThenRefuse, 3),
         (Reaction::Reset(h2::Reason::CANCEL), 1),
         (Reaction::GoAwayAfter(h2::Reason::NO_ERROR), 1),
         (Reaction::GoAwayAfter(h2::Reason::INTERNAL_ERROR), 1),
@@ -126,6 +141,93 @@ async fn response_headers_rule_out_a_transparent_retry() {
             assert_eq!(requests.swap(0, Ordering::SeqCst), 1, "{reaction:?}");
         }
     }
+}
+
+#[tokio::test]
+async fn a_request_stream_that_was_read_is_not_resent() {
+    let (client, requests) = start(Reaction::Reset(h2::Reason::REFUSED_STREAM)).await;
+    client.import(tokio_stream::iter([entry("a")])).await.unwrap_err();
+    assert_eq!(requests.load(Ordering::SeqCst), 1);
+}
+
+/// Returns a client whose channel holds the error of a connection attempt that nobody awaits.
+async fn client_with_a_stale_error() -> shop::Client {
+    let address = serve_with(grpc::server(), Routes::new(shop::service(Shop::default())));
+    let outage = Arc::new(tokio::sync::Notify::new());
+    let mut first_outage = Some(Arc::clone(&outage));
+    let connector = Connector(move || {
+        let outage = first_outage.take();
+        async move {
+            if let Some(outage) = outage {
+                outage.notified().await;
+                return Err(std::io::ErrorKind::ConnectionRefused.into());
+            }
+            TcpStream::connect(address).await.map(TokioIo::new)
+        }
+    });
+    let endpoint = grpc::endpoint(format!("http://{address}")).unwrap();
+    let client = shop::Client::new(endpoint.connect_with_connector_lazy(connector));
+
+    tokio::time::timeout(Duration::from_millis(50), client.get(item("a", 0))).await.unwrap_err();
+    outage.notify_one();
+    tokio::task::yield_now().await;
+    client
+}
+
+struct Connector<C>(C);
+
+impl<C: FnMut() -> F, F: Future<Output = std::io::Result<TokioIo<TcpStream>>>>
+    tower_service::Service<http::Uri> for Connector<C>
+{
+    type Response = TokioIo<TcpStream>;
+    type Error = std::io::Error;
+    type Future = F;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<std::io::Result<()>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, _: http::Uri) -> F {
+        self.0()
+    }
+}
+
+#[tokio::test]
+async fn a_call_does_not_fail_with_the_connect_error_of_an_earlier_one() {
+    let items = || tokio_stream::iter([item("a", 1), item("b", 1)]);
+    client_with_a_stale_error().await.get(item("a", 0)).await.unwrap();
+    client_with_a_stale_error().await.list(item("a", 0)).await.unwrap();
+
+    let total = client_with_a_stale_error().await.stock(items()).await.unwrap();
+    assert_eq!(total.into_inner().count, 2);
+    let mut echoes = client_with_a_stale_error().await.trade(items()).await.unwrap().into_inner();
+    assert_eq!(echoes.message().await.unwrap(), Some(item("a", 1)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn connecting_takes_twenty_seconds_at_most() {
+    let endpoint = grpc::endpoint("http://shop.invalid").unwrap();
+    let channel = endpoint.connect_with_connector_lazy(Connector(std::future::pending));
+    let start = tokio::time::Instant::now();
+    let error = shop::Client::new(channel).get(item("a", 0)).await.unwrap_err();
+    assert!(matches!(error, grpc::CallError::Transport(_)), "{error:?}");
+    assert_eq!(start.elapsed().as_secs(), 20);
+}
+
+#[tokio::test]
+async fn a_connection_that_never_answers_is_replaced() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let client = connect(listener.local_addr().unwrap()).await;
+    let _silent = listener.accept().await.unwrap();
+
+    tokio::time::pause();
+    let call = tokio::time::timeout(Duration::from_secs(330), client.get(item("a", 0)));
+    call.await.expect("a ping notices the silence").unwrap_err();
+    tokio::time::resume();
+
+    let router = grpc::server().add_service(shop::service(Shop::default()));
+    tokio::spawn(router.serve_with_incoming(grpc::incoming(listener)));
+    client.get(item("a", 0)).await.unwrap();
 }
 
 #[tokio::test]

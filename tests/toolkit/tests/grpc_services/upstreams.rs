@@ -21,7 +21,8 @@ impl catalog::PartialHandlers for Upstream {
             "pong" => ("y", "ping"),
             _ => return Err(problem::NotFound::because("no such page").into()),
         };
-        let titles = titles.split_whitespace().map(str::to_owned).collect();
+        let titles =
+            titles.split_whitespace().skip(query.skip.try_into()?).map(str::to_owned).collect();
         Ok(Titles { titles, next_page_token: next.to_owned() })
     }
 
@@ -56,7 +57,7 @@ fn client() -> Client {
 }
 
 fn query(token: &str) -> Query {
-    Query { page_token: token.to_owned() }
+    Query { page_token: token.to_owned(), skip: 0 }
 }
 
 #[tokio::test]
@@ -67,6 +68,14 @@ async fn a_pager_follows_tokens_past_empty_pages_and_keeps_the_metadata() {
     assert_eq!(items.await.unwrap().unwrap(), ["a", "b", "ada"]);
 
     assert_eq!(client().list_pages(query("empty")).collect_all().await.unwrap().len(), 2);
+}
+
+#[tokio::test]
+async fn a_pager_only_skips_on_its_first_page() {
+    for (token, expected) in [("", &["b", "c"][..]), ("last", &[])] {
+        let items = client().list_items(Query { skip: 1, ..query(token) });
+        assert_eq!(items.collect_all().await.unwrap(), expected);
+    }
 }
 
 #[tokio::test]

@@ -1,0 +1,173 @@
+//! Unary handlers whose caller disconnects, or whose deadline expires.
+
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use futures_util::FutureExt as _;
+use tokio::time::{Instant, sleep};
+
+use crate::generated::catalog::bank::{self, Client};
+use crate::generated::catalog::grpc::{self, Call, Code, Failure, StatusError};
+use crate::generated::catalog::types::catalog::Entry;
+use crate::logs::Logs;
+use crate::retries::entry;
+
+type Outcome = Result<Entry, Failure<StatusError>>;
+
+/// The time between a handler's two steps.
+const PAUSE: Duration = Duration::from_secs(1);
+const CANCELLED: &str = "cancelled a handler whose caller has gone";
+
+/// Every handler debits, waits, and credits.
+#[derive(Clone, Default)]
+struct Bank(Arc<Mutex<Vec<&'static str>>>);
+
+impl Bank {
+    fn client(&self) -> Client<grpc::Server<bank::Routes<Self>>> {
+        Client::new(bank::service(self.clone()))
+    }
+
+    fn count(&self, step: &str) -> usize {
+        self.0.lock().unwrap().iter().filter(|done| **done == step).count()
+    }
+}
+
+impl bank::Handlers for Bank {
+    async fn transfer(&self, call: Call, entry: Entry) -> Outcome {
+        if entry.text == "long poll" {
+            call.cancel_when_abandoned();
+        }
+        self.0.lock().unwrap().push("debit");
+        sleep(PAUSE).await;
+        match entry.text.as_str() {
+            "hang" => sleep(60 * PAUSE).await,
+            "late long poll" => {
+                call.cancel_when_abandoned();
+                sleep(PAUSE).await;
+            }
+            "fail" => return Err("the disk is full".into()),
+            "panic" => panic!("out of money"),
+            _ => {}
+        }
+        self.0.lock().unwrap().push("credit");
+        Ok(entry)
+    }
+
+    async fn total(&self, call: Call, entry: Entry) -> Outcome {
+        self.transfer(call, entry).await
+    }
+
+    async fn find(&self, call: Call, entry: Entry) -> Outcome {
+        self.transfer(call, entry).await
+    }
+}
+
+/// Starts a call in this process, and drops it once its handler waits.
+fn leave(call: impl Future) {
+    assert!(tokio::task::unconstrained(call).now_or_never().is_none());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_write_outlives_its_deadline_whose_error_is_on_time() {
+    let bank = Bank::default();
+    let start = Instant::now();
+    let error = bank.client().with_timeout(PAUSE / 10).transfer(entry("")).await.unwrap_err();
+    assert_eq!(error.code(), Code::DeadlineExceeded);
+    assert!(start.elapsed() <= PAUSE / 10);
+
+    sleep(PAUSE).await;
+    assert_eq!(bank.count("credit"), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn reads_and_long_polls_end_with_their_call() {
+    let logs = Logs::capture();
+    let bank = Bank::default();
+    let client = bank.client();
+    leave(client.total(entry("")));
+    leave(client.find(entry("")));
+    leave(client.transfer(entry("long poll")));
+    leave(client.transfer(entry("late long poll")));
+
+    sleep(100 * PAUSE).await;
+    assert_eq!((bank.count("debit"), bank.count("credit"), logs.count(CANCELLED)), (4, 0, 0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_abandoned_write_has_twenty_seconds() {
+    let logs = Logs::capture();
+    let bank = Bank::default();
+    leave(bank.client().transfer(entry("hang")));
+
+    sleep(19 * PAUSE).await;
+    assert_eq!(logs.count(CANCELLED), 0);
+    sleep(2 * PAUSE).await;
+    assert_eq!(logs.count(CANCELLED), 1);
+    sleep(100 * PAUSE).await;
+    assert_eq!(bank.count("credit"), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_service_runs_a_thousand_abandoned_writes_at_once() {
+    let logs = Logs::capture();
+    let bank = Bank::default();
+    let client = bank.client();
+    for round in 1..=2 {
+        for _ in 0..1001 {
+            leave(client.transfer(entry("")));
+        }
+        sleep(2 * PAUSE).await;
+        assert_eq!((bank.count("credit"), logs.count(CANCELLED)), (1000 * round, round));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_failure_of_an_abandoned_write_is_logged() {
+    let logs = Logs::capture();
+    let client = Bank::default().client();
+    leave(client.transfer(entry("fail")));
+    leave(client.transfer(entry("panic")));
+
+    sleep(2 * PAUSE).await;
+    assert_eq!((logs.count("the disk is full"), logs.count("out of money")), (1, 1));
+}
+
+#[cfg(feature = "full")]
+#[tokio::test]
+async fn a_shutdown_can_wait_for_the_writes_of_every_protocol() {
+    use counterpart_test_support::wait::eventually;
+
+    use crate::generated::catalog::REST_BINDINGS;
+    use crate::http1::{Caller, head};
+
+    let bank = Bank::default();
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap();
+    let builder = grpc::rest::server(REST_BINDINGS).accept_connect();
+    let router = builder.add_service(bank::service(bank.clone()));
+    let (stop, stopped) = tokio::sync::oneshot::channel();
+    let signal = async { stopped.await.unwrap() };
+    let server =
+        tokio::spawn(router.serve_with_incoming_shutdown(grpc::incoming(listener), signal));
+
+    let client = Client::new(grpc::connect(format!("http://{address}")).await.unwrap());
+    let native = tokio::spawn(async move { client.transfer(entry("")).await });
+    let mut callers = Vec::new();
+    for (media_type, body) in [
+        ("application/json", "{}"),
+        ("application/proto", ""),
+        ("application/grpc-web", "\0\0\0\0\0"),
+    ] {
+        let mut caller = Caller::connect(address).await;
+        caller.send(&(head("/catalog.Bank/Transfer", media_type, body.len()) + body)).await;
+        callers.push(caller);
+    }
+    eventually("every handler has begun", async || bank.count("debit") == 4).await;
+
+    native.abort();
+    drop(callers);
+    stop.send(()).unwrap();
+    server.await.unwrap().unwrap();
+    grpc::wait_for_writes().await;
+    assert_eq!(bank.count("credit"), 4);
+}

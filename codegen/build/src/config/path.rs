@@ -2,7 +2,9 @@
 
 use std::ffi::{OsStr, OsString};
 use std::io;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
+
+use counterpart_document::load::normalize;
 
 /// The path of a file or folder relative to `folder`, with `/` between names. Neither has to exist.
 ///
@@ -22,9 +24,8 @@ pub fn relative(path: &Path, folder: &Path) -> Result<String, String> {
 
 /// Quotes a path or another argument for a shell, if necessary.
 pub fn shell_word(text: &str) -> String {
-    let is_plain =
-        !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "-_./:=@+,".contains(c));
-    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+    // Quoting only fails for a NUL, which no argument or path can contain.
+    shlex::try_quote(text).unwrap_or(text.into()).into_owned()
 }
 
 /// Spells the last name in a path as its directory lists it.
@@ -58,12 +59,7 @@ fn other_spelling(name: &OsStr, entries: Vec<OsString>) -> Option<OsString> {
 
 /// [`relative`] for two results of [`resolve`].
 fn relative_resolved(path: &Path, folder: &Path) -> Result<String, String> {
-    let shared = path
-        .components()
-        .zip(folder.components())
-        .take_while(|(left, right)| left == right)
-        .count();
-    if shared == 0 {
+    if path.components().next() != folder.components().next() {
         let [path, folder] = [path, folder]
             .map(|path| path.to_string_lossy().replace(r"\\?\UNC", r"\").replace(r"\\?\", ""));
         return Err(format!(
@@ -74,9 +70,8 @@ fn relative_resolved(path: &Path, folder: &Path) -> Result<String, String> {
              `codegen/runtime` in a clone on the project's drive"
         ));
     }
-    let up = folder.components().skip(shared).map(|_| "..".into());
-    let down = path.components().skip(shared).map(|name| name.as_os_str().to_string_lossy());
-    let names: Vec<_> = up.chain(down).collect();
+    let relative = pathdiff::diff_paths(path, folder).expect("both paths are resolved");
+    let names: Vec<_> = relative.iter().map(OsStr::to_string_lossy).collect();
     Ok(if names.is_empty() { ".".to_owned() } else { names.join("/") })
 }
 
@@ -98,14 +93,7 @@ pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
         }
         None => (PathBuf::new(), absolute.as_path()),
     };
-    Ok(rest.components().fold(start, |mut resolved, part| {
-        match part {
-            Component::CurDir => {}
-            Component::ParentDir => drop(resolved.pop()),
-            other => resolved.push(other),
-        }
-        resolved
-    }))
+    Ok(normalize(&start.join(rest)))
 }
 
 #[cfg(test)]

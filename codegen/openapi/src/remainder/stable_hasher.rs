@@ -1,5 +1,7 @@
 //! A hash that's the same on every platform and with every Rust release.
 
+use siphasher::sip::SipHasher13;
+
 /// SipHash-1-3 with a zero key, and a fixed encoding for each type.
 ///
 /// Users store IDs that contain these hashes, so **the encodings must not change**. They match what
@@ -37,46 +39,8 @@ impl StableHasher {
     }
 
     pub(super) fn finish(self) -> u64 {
-        sip_hash_1_3(&self.0)
+        SipHasher13::new().hash(&self.0)
     }
-}
-
-/// Hashes bytes with a zero key. It's written out here so that users' build scripts don't have to
-/// compile another crate.
-fn sip_hash_1_3(bytes: &[u8]) -> u64 {
-    // The last word holds the remaining bytes and the length's lowest byte.
-    let (words, rest) = bytes.as_chunks::<8>();
-    let mut last = [0; 8];
-    last[..rest.len()].copy_from_slice(rest);
-    last[7] = bytes.len().to_le_bytes()[0];
-
-    let mut state =
-        [*b"somepseu", *b"dorandom", *b"lygenera", *b"tedbytes"].map(u64::from_be_bytes);
-    for word in words.iter().copied().chain([last]).map(u64::from_le_bytes) {
-        state[3] ^= word;
-        sip_round(&mut state);
-        state[0] ^= word;
-    }
-
-    state[2] ^= 0xFF;
-    for _ in 0..3 {
-        sip_round(&mut state);
-    }
-    state[0] ^ state[1] ^ state[2] ^ state[3]
-}
-
-fn sip_round([v0, v1, v2, v3]: &mut [u64; 4]) {
-    *v0 = v0.wrapping_add(*v1);
-    *v1 = v1.rotate_left(13) ^ *v0;
-    *v0 = v0.rotate_left(32);
-    *v2 = v2.wrapping_add(*v3);
-    *v3 = v3.rotate_left(16) ^ *v2;
-
-    *v0 = v0.wrapping_add(*v3);
-    *v3 = v3.rotate_left(21) ^ *v0;
-    *v2 = v2.wrapping_add(*v1);
-    *v1 = v1.rotate_left(17) ^ *v2;
-    *v2 = v2.rotate_left(32);
 }
 
 #[cfg(test)]
@@ -95,7 +59,7 @@ mod tests {
         ];
         for (length, hash) in hashes {
             let bytes: Vec<u8> = (0..=u8::MAX).cycle().take(length).collect();
-            assert_eq!(sip_hash_1_3(&bytes), hash, "{length} bytes");
+            assert_eq!(StableHasher(bytes).finish(), hash, "{length} bytes");
         }
     }
 }

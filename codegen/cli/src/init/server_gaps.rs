@@ -75,7 +75,8 @@ fn print_overlay(target: &Target, actions: &[String]) -> Result<(), String> {
     overlays.extend(Paths::relative_to(&target.folder, &[PathBuf::from(OVERLAY)])?.0);
     eprintln!(
         "  help: save the following as `{OVERLAY}`, set `overlay = {}` in `{}`, and run \
-         `counterpart generate`\n    overlay: 1.1.0\n    actions:",
+         `counterpart generate`\n    overlay: 1.1.0\n    \
+         info: {{ title: Error responses, version: 1.0.0 }}\n    actions:",
         toml::Value::from(overlays),
         target.folder.join(config::FILE).display()
     );

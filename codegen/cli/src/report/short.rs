@@ -91,8 +91,9 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     let mut causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
     if causes.any(|cause| cause.actions().next().is_some()) {
         losses += &format!(
-            "note: to apply these actions, save them in a file that starts with `overlay: 1.1.0` \
-             and `actions:`, then set `overlay` in `{}` to a path relative to that config file\n",
+            "note: to apply these actions, save them in a file that starts with `overlay: 1.1.0`, \
+             `info: {{ title: Repairs, version: 1.0.0 }}` and `actions:`, then \
+             set `overlay` in `{}` to a path relative to that config file\n",
             settings.display()
         );
     }

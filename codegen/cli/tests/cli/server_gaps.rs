@@ -68,6 +68,7 @@ fn the_printed_fix_declares_exactly_the_missing_errors() {
     assert!(!printed.contains("CP2021"), "{printed}");
     assert!(run(root, "check", 0).contains("CP2021"));
 
+    assert!(printed.contains("\n    info: { title: "), "{printed}");
     apply_overlay(root, &printed);
     write_if_changed(&root.join("paths/other.yaml"), &format!("{other}    {line}\n"));
 

@@ -79,6 +79,26 @@ fn actions() {
 }
 
 #[test]
+fn arrays_and_objects_are_compared_by_content() {
+    let document =
+        "{ x: [1, { a: b, c: d }], all: [[1.0, { c: d, a: b }], [1, { a: b }], [1], {}] }";
+    let left = overlaid(document, "{ target: '$.all[?@ != $.x]', remove: true }");
+    assert!(left.ends_with(r#""all":[[1.0,{"c":"d","a":"b"}]]}"#), "{left}");
+}
+
+#[test]
+fn a_reusable_action_applies_to_each_target() {
+    let reference = "$ref: '#/components/actions/a~1b'";
+    // The helper closes the last list.
+    let actions = format!(
+        "{{ {reference}, target: $.a }}, {{ {reference}, target: $.b }}]
+components: {{ actions: {{ a/b: {{ fields: {{ update: {{ c: 1 }} }} }} }} }}
+x-end: ["
+    );
+    assert_eq!(overlaid("{ a: {}, b: {} }", &actions), r#"{"a":{"c":1},"b":{"c":1}}"#);
+}
+
+#[test]
 fn names_in_large_objects_are_found_after_a_change() {
     let document = (0..40).map(|at| format!("k{at}: 0\n")).collect::<Vec<_>>().concat();
     let actions = "{ target: $.k0, remove: true }, { target: $, update: { a: 1, k0: 1 } }, { target: $.a, update: 2 }";

@@ -1,6 +1,6 @@
 //! Detects comparisons of a query that can select several values, such as `@.tags[*] == 'admin'`.
 
-use counterpart_diagnostic::{Diagnostic, Span, codes};
+use counterpart_diagnostic::{Diagnostic, ErrorFor, Span, codes};
 
 use super::query::{Operand, Segment, Selector};
 
@@ -38,7 +38,7 @@ impl PluralComparison {
 
     pub(super) fn warning(&self, path: Span) -> Diagnostic {
         let message =
-            format!("`{}` can select several values, but only the first is compared", self.query);
+            format!("`{}` can select several values, but a comparison needs one", self.query);
         let help = match &self.replacement {
             Some(test) => format!("to compare every value, use a nested filter: `[?{test}]`"),
             None => {
@@ -47,8 +47,9 @@ impl PluralComparison {
             }
         };
         Diagnostic::warning(codes::load::OVERLAY_COMPARISON, message)
-            .at(path, "the result depends on the order of the values")
+            .at(path, "only the first value would be compared")
             .help(help)
+            .error_for(ErrorFor::Everyone)
     }
 }
 

@@ -1,4 +1,4 @@
-//! OpenAPI Overlay 1.0 and 1.1: actions that change a document in memory.
+//! OpenAPI Overlay 1.0 to 1.2: actions that change a document in memory.
 //!
 //! ```yaml
 //! overlay: 1.0.0
@@ -9,7 +9,8 @@
 //! ```
 
 mod comparison;
-mod missing_paths;
+mod kinds;
+mod missing_names;
 pub(super) mod other_files;
 mod parse;
 mod query;
@@ -17,11 +18,12 @@ mod query;
 use super::document::{Document, NodeId};
 use super::edit::Value;
 use super::node::Node;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
-use query::Scope;
+use super::reference::percent_decode;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Span, codes};
+use query::{Query, Scope};
 
 /// The properties of an action.
-const ACTION: &[&str] = &["target", "description", "update", "remove", "copy"];
+const ACTION: &[&str] = &["$ref", "target", "description", "update", "remove", "copy"];
 
 /// Applies all actions in order. Returns `false` and adds an error if one of them is invalid.
 pub(super) fn apply(
@@ -68,29 +70,42 @@ fn apply_action(
     document: &mut Document,
     diagnostics: &mut Diagnostics,
 ) -> Result<(), Invalid> {
+    let shared = action.get("$ref").map(reusable_fields).transpose()?;
+    let mut members = shared.into_iter().chain([action]).flat_map(Node::members);
     if let Some(other) =
-        action.members().find(|own| !own.name.starts_with("x-") && !ACTION.contains(&own.name))
+        members.find(|own| !own.name.starts_with("x-") && !ACTION.contains(&own.name))
     {
         return Err(invalid(
             other.value,
             format!("`{}` is not a property of an action", other.name),
         ));
     }
+    let field = |name| action.get(name).or_else(|| shared?.get(name));
+
     let target =
         action.get("target").ok_or_else(|| invalid(action, "the action has no `target`"))?;
-    let targets = select(target, document, diagnostics)?;
-    if targets.is_empty() {
-        diagnostics.push(idle_target(target, document));
+    let query = compile(target, diagnostics)?;
+    let targets = select(&query, document);
+    let root = document.root();
+    if missing_names::miss_entirely(&query, root) {
+        let warning = idle_target(&query, target, root);
+        diagnostics.push(warning.error_for(ErrorFor::OwnersUnlessAccepted));
     } else {
-        missing_paths::report(target, document, diagnostics);
+        missing_names::report(&query, root, target.span(), diagnostics);
+        if targets.is_empty() {
+            diagnostics.push(idle_target(&query, target, root));
+        }
     }
-    if action.get("remove").and_then(Node::as_bool) == Some(true) {
-        return document.remove(&targets).map_err(|message| invalid(target, message));
+    let ids: Vec<NodeId> = targets.iter().map(|node| node.id()).collect();
+
+    let removes = field("remove").and_then(Node::as_bool);
+    if removes == Some(true) {
+        return document.remove(&ids).map_err(|message| invalid(target, message));
     }
-    let value = match (action.get("update"), action.get("copy")) {
-        (Some(update), None) => Value::of(update),
-        (None, Some(copy)) => match select(copy, document, diagnostics)?.as_slice() {
-            [source] => Value::of(document.node(*source)),
+    let (field, value) = match (field("update"), field("copy")) {
+        (Some(update), None) => (update, update),
+        (None, Some(copy)) => match select(&compile(copy, diagnostics)?, document).as_slice() {
+            [source] => (copy, *source),
             other => {
                 return Err(invalid(
                     copy,
@@ -98,9 +113,7 @@ fn apply_action(
                 ));
             }
         },
-        (None, None) if action.get("remove").and_then(Node::as_bool) == Some(false) => {
-            return Ok(());
-        }
+        (None, None) if removes == Some(false) => return Ok(()),
         _ => {
             return Err(invalid(
                 action,
@@ -108,16 +121,32 @@ fn apply_action(
             ));
         }
     };
-    targets
-        .into_iter()
+
+    // The action still applies, so that an old version reads as it did when it was accepted.
+    let replacement = || targets.iter().find_map(|old| kinds::replacement(field, *old, value));
+    if let Some(mistake) = kinds::mixed_targets(target, &targets).or_else(replacement) {
+        diagnostics.push(mistake);
+    }
+    let value = Value::of(value);
+    ids.into_iter()
         .try_for_each(|id| document.update(id, &value))
         .map_err(|message| invalid(target, message))
 }
 
+/// Returns the `fields` of the reusable action that a `$ref` names.
+fn reusable_fields(reference: Node<'_>) -> Result<Node<'_>, Invalid> {
+    let pointer = reference.as_str().and_then(|text| percent_decode(text.strip_prefix('#')?));
+    let pointer = pointer.filter(|pointer| pointer.starts_with("/components/actions/"));
+    let action = pointer.and_then(|pointer| reference.document().root().at(&pointer));
+    let action = action.ok_or_else(|| {
+        invalid(reference, "`$ref` doesn't name an action in `#/components/actions`")
+    })?;
+    action.get("fields").ok_or_else(|| invalid(action, "the reusable action has no `fields`"))
+}
+
 /// The warning about a target that selects nothing.
-fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
-    let query = target.as_str().and_then(|text| parse::query(text).ok());
-    let help = match query.and_then(|(query, _)| query.reference_in_the_way(document.root())) {
+fn idle_target(query: &Query, target: Node<'_>, root: Node<'_>) -> Diagnostic {
+    let help = match query.reference_in_the_way(root) {
         Some(reference) if reference.starts_with('#') => {
             format!("overlays do not follow references; target `{reference}` directly")
         }
@@ -129,12 +158,7 @@ fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
         .help(help)
 }
 
-/// The values that a JSONPath selects, each once.
-fn select(
-    path: Node<'_>,
-    document: &Document,
-    diagnostics: &mut Diagnostics,
-) -> Result<Vec<NodeId>, Invalid> {
+fn compile(path: Node<'_>, diagnostics: &mut Diagnostics) -> Result<Query, Invalid> {
     let text = path
         .as_str()
         .ok_or_else(|| invalid(path, format!("expected a JSONPath, found {}", path.described())))?;
@@ -143,10 +167,13 @@ fn select(
     for comparison in plural {
         diagnostics.push(comparison.warning(path.span()));
     }
+    Ok(query)
+}
 
-    let found = query.select(document.root(), Scope::plain(document.root()));
-    let mut ids: Vec<NodeId> = found.into_iter().map(Node::id).collect();
-    ids.sort_unstable();
-    ids.dedup();
-    Ok(ids)
+/// The values that a JSONPath selects, each once.
+fn select<'d>(query: &Query, document: &'d Document) -> Vec<Node<'d>> {
+    let mut found = query.select(document.root(), Scope::plain(document.root()));
+    found.sort_unstable_by_key(|node| node.id());
+    found.dedup();
+    found
 }

@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, codes};
 
 use super::parse;
 use super::query::Scope;
 use crate::load::{Node, Version, Workspace};
 use crate::resolve::{Position, Resolver};
+
+const OWNERS: ErrorFor = ErrorFor::OwnersUnlessAccepted;
 
 /// Warns about each action that only changes some of the values that it describes.
 pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &mut Diagnostics) {
@@ -21,7 +23,8 @@ pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &
                 && one.labels.first().is_some_and(|label| label.span == target.span())
         };
         if found.iter().any(is_idle) {
-            found.amend(|one| is_idle(one).then(|| one.clone().help(help(file))));
+            let amended = |one: &Diagnostic| one.clone().help(help(file)).error_for(OWNERS);
+            found.amend(|one| is_idle(one).then(|| amended(one)));
             continue;
         }
 
@@ -34,7 +37,8 @@ pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &
         found.push(
             Diagnostic::warning(codes::load::OVERLAY_OTHER_FILE, message)
                 .at(target.span(), "the action only applies to the root document")
-                .help(help(file)),
+                .help(help(file))
+                .error_for(OWNERS),
         );
     }
 }

@@ -108,7 +108,7 @@ impl Segment {
         !self.is_deep && matches!(self.selectors[..], [Selector::Name(_) | Selector::Index(_)])
     }
 
-    fn select<'a>(&self, nodes: Vec<Node<'a>>, scope: Scope<'_, 'a>) -> Vec<Node<'a>> {
+    pub(super) fn select<'a>(&self, nodes: Vec<Node<'a>>, scope: Scope<'_, 'a>) -> Vec<Node<'a>> {
         let parents =
             if self.is_deep { scope.with_descendants(nodes) } else { scope.with_targets(nodes) };
         let mut found = Vec::new();
@@ -148,32 +148,56 @@ impl Filter {
             Self::Not(filter) => !filter.holds(current, scope),
             Self::Exists(query) => !query.select(current, scope).is_empty(),
             Self::Compare(left, orders, right) => {
-                orders.contains(&order(left.value(current, scope), right.value(current, scope)))
+                let [left, right] = [left, right].map(|operand| operand.value(current, scope));
+                orders.contains(&order(left, right))
             }
         }
     }
 }
 
+/// An operand's value, with its node if it's in the document.
+type Compared<'v> = (Kind<'v>, Option<Node<'v>>);
+
 impl Operand {
-    fn value<'v, 'a: 'v>(&'v self, current: Node<'a>, scope: Scope<'_, 'a>) -> Option<Kind<'v>> {
+    fn value<'v, 'a: 'v>(
+        &'v self,
+        current: Node<'a>,
+        scope: Scope<'_, 'a>,
+    ) -> Option<Compared<'v>> {
         Some(match self {
-            Self::Query(query) => query.select(current, scope).first()?.kind(),
-            Self::String(text) => Kind::String(text),
-            Self::Number(text) => Kind::Number(text),
-            Self::Bool(value) => Kind::Bool(*value),
-            Self::Null => Kind::Null,
+            Self::Query(query) => compared(*query.select(current, scope).first()?),
+            Self::String(text) => (Kind::String(text), None),
+            Self::Number(text) => (Kind::Number(text), None),
+            Self::Bool(value) => (Kind::Bool(*value), None),
+            Self::Null => (Kind::Null, None),
         })
     }
 }
 
-/// Arrays and objects are equal to nothing.
-fn order(left: Option<Kind<'_>>, right: Option<Kind<'_>>) -> Option<Ordering> {
-    match (left, right) {
-        (Some(Kind::Number(left)), Some(Kind::Number(right))) => {
-            left.parse::<f64>().ok()?.partial_cmp(&right.parse().ok()?)
+fn compared(node: Node<'_>) -> Compared<'_> {
+    (node.kind(), Some(node))
+}
+
+/// Compares two values, either of which can be missing. Arrays and objects are equal if their
+/// content is.
+fn order(left: Option<Compared<'_>>, right: Option<Compared<'_>>) -> Option<Ordering> {
+    let is_equal = |left: Node<'_>, right: Option<Node<'_>>| {
+        order(Some(compared(left)), right.map(compared)) == Some(Ordering::Equal)
+    };
+    let are_equal = match (left, right) {
+        (Some((Kind::Number(left), _)), Some((Kind::Number(right), _))) => {
+            return left.parse::<f64>().ok()?.partial_cmp(&right.parse().ok()?);
         }
-        (Some(Kind::String(left)), Some(Kind::String(right))) => Some(left.cmp(right)),
-        (Some(Kind::Array | Kind::Object), _) => None,
-        _ => (left == right).then_some(Ordering::Equal),
-    }
+        (Some((Kind::String(left), _)), Some((Kind::String(right), _))) => {
+            return Some(left.cmp(right));
+        }
+        (Some((left_kind, Some(left))), Some((right_kind, Some(right)))) => {
+            left_kind == right_kind
+                && left.len() == right.len()
+                && left.items().zip(right.items()).all(|(one, other)| is_equal(one, Some(other)))
+                && left.members().all(|member| is_equal(member.value, right.get(member.name)))
+        }
+        _ => left.map(|(kind, _)| kind) == right.map(|(kind, _)| kind),
+    };
+    are_equal.then_some(Ordering::Equal)
 }

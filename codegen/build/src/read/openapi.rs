@@ -6,17 +6,17 @@ use std::path::{Component, Path, PathBuf};
 use counterpart_check::evolution::judge;
 use counterpart_check::lint;
 use counterpart_check::verdict::Report;
-use counterpart_diagnostic::{Diagnostics, SourceId};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, SourceId};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_emit::{Layout, Sides, skipped_operations_change_types};
+use counterpart_emit::{Layout, Sides};
 use counterpart_model::{Contract, Method, Remainder};
 use counterpart_openapi::{
     Lowered, Options, ServerGaps, declared_operations, expand, expand_for_progenitor,
 };
 
 use super::dialect::{self, Dialect};
-use super::{FormerRules, Reading, Subject};
+use super::{FormerRules, Reading, Subject, strictness};
 use crate::product::Stage;
 use crate::settings::Settings;
 use crate::versions::directory::published_versions;
@@ -63,6 +63,13 @@ pub(crate) fn read(
     reading.facts.publisher = Some(Publisher::Document(path.to_owned()));
     let workspace = load(path, overlays, files, &mut reading.sources, &mut reading.diagnostics)?;
     reading.documents.extend(workspace.files().map(Path::to_owned));
+    // A faulty overlay would cause diagnostics about lines that are correct.
+    strictness::raise_errors(settings, subject, &mut reading.diagnostics);
+    let is_raised =
+        |found: &Diagnostic| found.error_for.is_some() && found.severity == Severity::Error;
+    if reading.diagnostics.iter().any(is_raised) {
+        return None;
+    }
 
     progress(Stage::Lower);
     let version = if settings.only_types && workspace.root().get("openapi").is_none() {
@@ -146,15 +153,8 @@ fn lower(
     let mut options = lowering_options(settings, subject);
     options.schema_files = extern_files(settings, workspace);
 
-    // A resolver reports each broken reference only once, so a second attempt needs its own.
-    let [first, second] = [(); 2].map(|()| Resolver::new(workspace, version));
-    let mut resolver = &first;
-    let (mut lowered, mut diagnostics) = counterpart_openapi::lower(resolver, &options);
-    // Keeping an operation for the client mustn't change a type that handlers use.
-    if lowered.as_ref().is_some_and(|one| skipped_operations_change_types(&one.contract)) {
-        (resolver, options.omits_skipped) = (&second, true);
-        (lowered, diagnostics) = counterpart_openapi::lower(resolver, &options);
-    }
+    let resolver = &Resolver::new(workspace, version);
+    let (lowered, diagnostics) = counterpart_openapi::lower(resolver, &options);
     reading.diagnostics.extend(diagnostics);
 
     let [others, queries] = count_operations(resolver, &options);

@@ -100,7 +100,7 @@ paths:
 }
 
 #[test]
-fn malformed_security_skips_operations_instead_of_making_them_public() {
+fn malformed_security_names_the_right_form() {
     for security in ["[[]]", "[token]", "[{ token: [] }, null]", "{ token: [] }", "token"] {
         let document = format!(
             "openapi: 3.1.0
@@ -111,48 +111,12 @@ paths: {{ /jars: {{ get: {{ responses: {{ '204': {{ description: Done. }} }} }} 
         );
         let root = folder("advice-security");
         write_if_changed(&root.join("openapi.yaml"), &document);
-        let printed = run(&root, "generate openapi.yaml -o api", 0);
-        for expected in ["with this requirement", "write `security: [{ token: [] }]`", "0 of 1"] {
-            assert!(printed.contains(expected), "{printed}");
-        }
+        let printed = run(&root, "generate openapi.yaml -o api", 1);
+        assert!(printed.contains("write `security: [{ token: [] }]`"), "{printed}");
 
         let printed = run(&root, "generate openapi.yaml -o client --only client", 0);
         assert_eq!(printed.contains("0 of 1"), security.starts_with('['), "{printed}");
     }
-}
-
-#[test]
-fn empty_security_only_skips_an_operation_if_it_overrides_a_requirement() {
-    for (inherited, summary) in [("null", "1 of 1"), ("[{ token: [] }]", "0 of 1")] {
-        let document = format!(
-            "openapi: 3.1.0
-security: {inherited}
-components: {{ securitySchemes: {{ token: {{ type: http, scheme: bearer }} }} }}
-paths: {{ /jars: {{ get: {{ security: {{}}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
-        );
-        let printed = check("advice-empty-security", &document);
-        assert!(printed.contains(summary), "{printed}");
-    }
-}
-
-#[test]
-fn skipping_the_handler_of_a_published_operation_is_a_removal() {
-    let root = folder("advice-security-published");
-    let write = |version: &str, security: &str| {
-        let document = format!(
-            "openapi: 3.1.0
-info: {{ title: Jars, version: {version} }}
-components: {{ securitySchemes: {{ token: {{ type: http, scheme: bearer }} }} }}
-paths: {{ /jars: {{ get: {{ security: {security}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
-        );
-        write_if_changed(&root.join("openapi.yaml"), &document);
-    };
-    write("1.0.0", "[{ token: [] }]");
-    run(&root, "publish openapi.yaml", 0);
-
-    write("1.0.0", "{ token: [] }");
-    let printed = run(&root, "check openapi.yaml", 1);
-    assert!(printed.contains("operation was removed"), "{printed}");
 }
 
 #[test]

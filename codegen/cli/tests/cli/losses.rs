@@ -99,7 +99,7 @@ fn other_crates_keep_every_text_and_name_their_missing_operations() {
 fn an_operation_is_named_whatever_skips_it() {
     let document = format!(
         "paths:
-  relative: {{ get: {{ operationId: a, {DONE} }} }}
+  https://other.example/a: {{ get: {{ operationId: a, {DONE} }} }}
   /gone: {{ $ref: '#/Gone' }}
   /elsewhere: {{ get: {{ $ref: '#/x-operation' }}, put: {{ $ref: '#/Gone' }} }}
   /kiln:

@@ -11,7 +11,6 @@ use crate::workspace::run;
 
 const INIT: &str = "init openapi.yaml --only client";
 const DONE: &str = "responses: { '204': { description: Done. } }";
-const FILE: &str = "{ type: string, format: binary }";
 
 /// `SCHEMAS/` stands for the start of a reference to one of these.
 const SCHEMAS: &str = "
@@ -189,13 +188,6 @@ fn an_operation_with_only_an_error_gets_a_success() {
     let error = format!("{{ description: A., content: {{ application/json: {{ {schema} }} }} }}");
     check(OPENAPI, &paths(&error), "CP1584", "Success");
     check(SWAGGER, &paths(&format!("{{ description: A., {schema} }}")), "CP1584", "Success");
-}
-
-#[test]
-fn a_redirect_gets_its_location() {
-    check(OPENAPI, &get("302", "application/pdf", FILE), "CP1585", "\"Location\"");
-    let swagger = swagger_get("302", "application/pdf", "{ type: file }");
-    check(SWAGGER, &swagger, "CP1585", "\"Location\"");
 }
 
 #[test]

@@ -51,7 +51,8 @@ fn apply_each(document: &Path, scratch: &Path) -> BTreeSet<&'static str> {
 
         for left in &after.diagnostics {
             assert!(place(left) != place(found), "{case} leaves {left:?}");
-            assert!(left.code != codes::load::OVERLAY_TARGET, "{case} selects nothing");
+            let misses = [codes::load::OVERLAY_TARGET, codes::load::OVERLAY_PATH];
+            assert!(!misses.contains(&left.code), "{case} misses its target");
         }
         assert_eq!(after.has_errors(), before.has_errors(), "{case}: {:?}", after.diagnostics);
         if RENAMING.contains(&found.code) {
@@ -89,7 +90,7 @@ fn each_action_for_the_test_documents_removes_its_diagnostic_and_loses_nothing()
     assert_eq!(
         Vec::from_iter(applied).join(" "),
         "CP1001 CP1131 CP1169 CP1170 CP1171 CP1172 CP1173 CP1174 CP1517 CP1521 CP1531 \
-         CP1534 CP1540 CP1541 CP1542 CP1549 CP1560 CP1561 CP1580 CP1582 CP1583 CP1584 CP1585 \
+         CP1534 CP1540 CP1541 CP1542 CP1549 CP1560 CP1561 CP1580 CP1582 CP1583 CP1584 \
          CP2930 CP2931 CP2932 CP2933 CP2935"
     );
 }

@@ -15,14 +15,9 @@ crate::code::codes! {
     ///
     /// OpenAPI 3 has no `formData` or `body` parameters, so move them to `requestBody`.
     ///
-    /// If `security` isn't an array, servers and webhook receivers skip the operations that it
-    /// applies to, so that they never become public. Clients and senders keep them, unless that
-    /// would add a discriminator field to a type that handlers use. `security: null` and
-    /// `security: {}` are only ignored if there's no top-level requirement. If an entry of the
-    /// array isn't an object, the operations are skipped on every side.
-    ///
-    /// A webhook receiver in a client-only crate always ignores `null` and `{}`, since webhooks
-    /// don't inherit the top-level requirement.
+    /// For servers, a malformed `security` is an error, even if it's `null`. A client sends all its
+    /// credentials if `security` isn't an array, and skips the operation if an entry isn't an
+    /// object. Its webhook receiver skips the webhook in both cases, unless the value is empty.
     WRONG_TYPE = "CP1501" "wrong type in the document";
     /// An object is missing a property that OpenAPI requires, so the object is ignored.
     ///
@@ -52,6 +47,9 @@ crate::code::codes! {
     /// ```
     ///
     /// Extensions, which start with `x-`, aren't reported.
+    ///
+    /// For servers, this is an error if the value is a list of security requirements, as with
+    /// `securty`, or with `security` in a path item.
     UNKNOWN_MEMBER = "CP1503" "unknown property";
     /// Progenitor-style clients don't support `QUERY` operations.
     ///
@@ -90,8 +88,10 @@ crate::code::codes! {
     /// `style` doesn't apply to a parameter with `content`, so remove it.
     UNUSED_MEMBER = "CP1507" "property has no effect";
 
-    /// A path must start with `/`, and each `{` must be followed by a name and a `}`. All
-    /// operations on this path are skipped.
+    /// A path must start with `/`. If it doesn't, a leading server URL is removed and the slash is
+    /// added. A path that is any other URL is skipped.
+    ///
+    /// A path is also skipped unless each `{` is followed by a name and a `}`.
     ///
     /// ```yaml
     /// paths:
@@ -155,8 +155,8 @@ crate::code::codes! {
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
     PATH_UNUSED = "CP1513" "path parameter does not occur in the path";
-    /// Two operations have the same method, and their paths only differ in parameter names or a
-    /// fragment (`#…`). A server can't tell their requests apart.
+    /// Two operations have the same method, and their paths only differ in parameter names, a
+    /// fragment (`#…`) or surrounding whitespace. A server can't tell their requests apart.
     ///
     /// ```yaml
     /// /bundles/{id}: { get: … }
@@ -340,7 +340,8 @@ crate::code::codes! {
     /// security: [{ token: [] }]
     /// ```
     ///
-    /// Without a security scheme, a server lets anyone call the operation.
+    /// For servers, a required `Authorization` parameter is an error unless the operation or the
+    /// document has `security`. Write `security: []` if the handler checks the header itself.
     ///
     /// If you can't change the document, set the `Authorization` header with the client's
     /// `with_credential` method. Operations with `security: []` need `with_header` instead.
@@ -371,6 +372,19 @@ crate::code::codes! {
     /// parameters: [{ name: filter, in: query, content: { application/json: {} } }]
     /// ```
     PARAMETER_CONTENT = "CP1534" "unsupported parameter `content`";
+    /// A header's name has characters that HTTP doesn't allow, or a name in a query or form begins
+    /// or ends with whitespace. The name is used as written.
+    ///
+    /// ```yaml
+    /// parameters: [{ name: Shop Id, in: header }, { name: 'limit ', in: query }]
+    /// ```
+    ///
+    /// Correct the name:
+    ///
+    /// ```yaml
+    /// parameters: [{ name: Shop-Id, in: header }, { name: limit, in: query }]
+    /// ```
+    WIRE_NAME = "CP1535" "invalid or padded name";
 
     /// The schema can't be represented as XML, so the XML media type is skipped. If it's the only
     /// media type, the whole operation is skipped.
@@ -685,8 +699,8 @@ crate::code::codes! {
     /// file: { type: string, contentEncoding: binary, format: binary }
     /// ```
     BINARY_ENCODING = "CP1580" "a part with `contentEncoding: binary` is text";
-    /// The scopes in a security requirement must be an array of strings. Other values are ignored,
-    /// so the server accepts authenticated callers who don't have the intended scope.
+    /// The scopes in a security requirement must be an array of strings. Any other value, including
+    /// `null`, is an error for servers. Clients ignore it.
     ///
     /// ```yaml
     /// security: [{ token: admin }]
@@ -697,7 +711,7 @@ crate::code::codes! {
     /// ```yaml
     /// security: [{ token: [admin] }]
     /// ```
-    MALFORMED_SCOPES = "CP1581" "malformed scopes aren't enforced";
+    MALFORMED_SCOPES = "CP1581" "malformed scopes";
 
     /// A client can only send a file as a binary part of a multipart body. Elsewhere it's a
     /// string, which the server may silently ignore. A part that's an object can't hold it either.
@@ -726,12 +740,7 @@ crate::code::codes! {
     ///
     /// Add the success response.
     ERROR_AS_RESULT = "CP1584" "an operation returns its error type";
-    /// Clients don't follow redirects, so they return the redirect's own body as the file.
-    ///
-    /// ```yaml
-    /// '302': { description: The report., content: { application/pdf: {} } }
-    /// ```
-    ///
-    /// Replace the content with a `Location` header, and download the file from that URL.
+    /// This code is retired, because such a response gets a `Location` header in place of the file.
+    /// You can remove it from `accept`.
     REDIRECT_CONTENT = "CP1585" "a redirect declares a file";
 }

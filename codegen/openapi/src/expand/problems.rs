@@ -60,7 +60,9 @@ fn operation_in(item: &mut Literal, method: Method) -> Option<&mut Literal> {
 }
 
 pub(super) fn operations_of<'c>(contract: &'c Contract, path: &str) -> Vec<&'c Operation> {
-    let Ok(parsed) = path::parse_with_patterns(path) else { return Vec::new() };
+    let servers = contract.servers.iter().map(|server| server.url.as_str());
+    let Some(repaired) = path::with_slash(path.trim(), servers) else { return Vec::new() };
+    let Ok(parsed) = path::parse_with_patterns(&repaired) else { return Vec::new() };
     let has_patterns = |operation: &Operation| {
         let pattern_of = |name: &String| {
             operation.parameters.iter().find(|one| one.name.wire == *name)?.segments.as_ref()

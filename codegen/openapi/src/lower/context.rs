@@ -40,7 +40,7 @@ pub(super) struct Lowering<'a> {
     pub(super) root: Node<'a>,
     pub(super) schemas: Schemas<'a>,
     pub(super) diagnostics: Diagnostics,
-    pub(super) skipped: Skipped,
+    pub(super) skipped: Skipped<'a>,
     /// `x-counterpart` at the root of the document.
     pub(super) notation: Notation<'a>,
     pub(super) problems: Problems,

@@ -10,7 +10,7 @@
 //    - `document.rs` reads the root object, the version, and each `servers` list with its
 //      variables.
 //    - `x_counterpart/` parses our extension, including the order of a server's request checks.
-//    - `security.rs` reads the security schemes, and later each operation's requirements.
+//    - `security/` reads the security schemes, and later each operation's requirements.
 // 2. Finding the operations. Each becomes a `Site`: its place in the document, and its names.
 //    - `operation/` finds the operations, webhooks and callbacks, and derives their method names.
 //    - `path_item.rs` lists a path item's methods, and `path.rs` parses path templates.
@@ -45,6 +45,7 @@
 //
 // - `context.rs` has their state, `Lowering`, and reads fields, reporting unknown or mistyped ones.
 // - `names/` turns names into Rust identifiers, and handles reserved words and collisions.
+// - `wire_name.rs` trims or reports stray whitespace in the names that are sent.
 // - `conjuncts.rs` looks up a schema's properties and keywords without lowering it.
 // - `overlay.rs` writes the overlay actions that a diagnostic's help offers.
 //
@@ -82,6 +83,7 @@ pub(crate) mod server_gaps;
 mod service;
 mod skipped;
 mod status;
+mod wire_name;
 pub(crate) mod x_counterpart;
 
 use crate::expand::Exclusion;
@@ -137,8 +139,6 @@ pub struct Options {
     pub has_no_server: bool,
     /// True if no client is generated from the model, and so no webhook receiver either.
     pub has_no_client: bool,
-    /// True if the calling side also omits the operations whose handlers are skipped.
-    pub omits_skipped: bool,
     /// True if the model is only for a tolerant client, which keeps all that it can.
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.
@@ -226,6 +226,7 @@ fn lower_document<'w>(mut lowering: Lowering<'w>) -> (Option<Lowered<'w>>, Diagn
     let unselected = selected.others.iter().map(|site| (site.path, site.method)).collect();
     let sites: Vec<Site<'w>> = selected.operations.into_iter().chain(selected.others).collect();
     misdescribed::check(&mut lowering, &drafts, &sites);
+    security::misplaced::check(&mut lowering);
 
     let options = lowering.options.clone();
     let (mut lowered, mut diagnostics) = contract(lowering, drafts);

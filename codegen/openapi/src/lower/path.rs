@@ -2,6 +2,7 @@
 
 use counterpart_formats::path_template::PathTemplate as GoogleTemplate;
 use counterpart_model::{PathPart, PathSegment, PathTemplate};
+use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 
 pub(crate) const QUERY_TEMPLATE_HELP: &str =
@@ -46,6 +47,20 @@ pub(crate) fn parse(text: &str) -> Result<Parsed, Fault> {
 pub(crate) fn parse_with_patterns(text: &str) -> Result<Parsed, Fault> {
     let Some((plain, patterns)) = without_patterns(text) else { return parse(text) };
     Ok(Parsed { patterns, ..parse(&plain)? })
+}
+
+/// Gives a path its leading slash, in place of a server's URL if it begins with one. Returns `None`
+/// for any other URL.
+pub(crate) fn with_slash<'s>(text: &str, servers: impl Iterator<Item = &'s str>) -> Option<String> {
+    if text.starts_with('/') {
+        return Some(text.to_owned());
+    }
+    let mut rests = servers.filter_map(|url| text.strip_prefix(url.trim_end_matches('/')));
+    let rest = rests.find(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']));
+    let rest = rest.unwrap_or(text);
+    let is_url =
+        rest.split_once("://").is_some_and(|(scheme, _)| !scheme.contains(['/', '?', '#']));
+    (!is_url).then(|| format!("/{}", rest.strip_prefix('/').unwrap_or(rest)))
 }
 
 /// Rewrites a path that uses another syntax than OpenAPI's. Returns `None` if it needs no repair.
@@ -171,21 +186,7 @@ fn push_literal(text: &str, parts: &mut Vec<PathPart>) -> Result<(), Fault> {
 
 /// Decodes `%XX`, unless the result is not UTF-8.
 fn decoded(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, behind)) = rest.split_first() {
-        let escaped = if *first == b'%' { behind.split_at_checked(2) } else { None };
-        let escaped = escaped.and_then(|(digits, behind)| Some((hexadecimal(digits)?, behind)));
-        let (byte, behind) = escaped.unwrap_or((*first, behind));
-        bytes.push(byte);
-        rest = behind;
-    }
-    String::from_utf8(bytes).unwrap_or_else(|_| text.to_owned())
-}
-
-fn hexadecimal(digits: &[u8]) -> Option<u8> {
-    let digits = std::str::from_utf8(digits).ok().filter(|digits| !digits.starts_with('+'))?;
-    u8::from_str_radix(digits, 16).ok()
+    percent_decode_str(text).decode_utf8().unwrap_or(text.into()).into_owned()
 }
 
 pub(super) fn parameters(template: &PathTemplate) -> impl Iterator<Item = &str> {
@@ -281,6 +282,23 @@ mod tests {
         check("/{}", "Brace");
         check("/{a{b}}", "Brace");
         check("/{a}{b}", "Adjacent(\"a\", \"b\")");
+    }
+
+    #[test]
+    fn a_path_gets_its_slash() {
+        for (text, expected) in [
+            ("pets", Some("/pets")),
+            ("/pets", Some("/pets")),
+            ("https://a.example/v1/toys", Some("/toys")),
+            ("https://a.example/v1", Some("/")),
+            ("https://a.example/v1?q=1", Some("/?q=1")),
+            ("https://a.example/v10/toys", None),
+            ("https://b.example/v1/toys", None),
+            ("go?to=https://b.example", Some("/go?to=https://b.example")),
+        ] {
+            let servers = ["/", "https://a.example/v1/"].into_iter();
+            assert_eq!(with_slash(text, servers).as_deref(), expected, "{text}");
+        }
     }
 
     #[test]

@@ -16,11 +16,11 @@ use std::collections::{HashMap, HashSet};
 
 /// What lowering has skipped so far.
 #[derive(Default)]
-pub(super) struct Skipped {
+pub(super) struct Skipped<'a> {
     /// The positions at which the present operation has failed.
     pub(super) causes: Vec<Span>,
-    /// The diagnostic for the current operation's ignored `Authorization` parameter.
-    pub(super) authorization: Option<Diagnostic>,
+    /// The current operation's ignored `Authorization` parameter, with its diagnostic.
+    pub(super) authorization: Option<(Node<'a>, Diagnostic)>,
     /// Repairs for the diagnostics at these positions.
     pub(super) repairs: HashMap<Span, Repair>,
     parts: Vec<(LossKind, String, Vec<Span>)>,
@@ -29,7 +29,7 @@ pub(super) struct Skipped {
 /// An advice, and the actions of an overlay that carry it out.
 pub(super) type Repair = (&'static str, Vec<String>);
 
-impl Skipped {
+impl Skipped<'_> {
     /// Records a part that is lost because of the diagnostics at these positions.
     pub(super) fn add(&mut self, kind: LossKind, name: String, causes: Vec<Span>) {
         self.parts.push((kind, name, causes));
@@ -71,8 +71,7 @@ impl Skipped {
 
     fn repaired(&self, found: &Diagnostic) -> Option<Diagnostic> {
         let (advice, actions) = self.repairs.get(&found.labels.first()?.span)?;
-        let applies = found.severity == Severity::Skipped && !actions.is_empty()
-            || found.code == codes::operation::PARAMETER_RESERVED;
+        let applies = found.severity == Severity::Skipped && !actions.is_empty();
         applies.then(|| found.clone().help_with_actions(advice, actions))
     }
 }

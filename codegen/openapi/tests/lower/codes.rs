@@ -18,6 +18,7 @@ fn every_code_fires() {
         .chain(codes::policy::ALL)
         // A lint reports this one, after lowering.
         .filter(|code| code.id != codes::policy::FAULT_UNUSABLE.id)
+        .filter(|code| !codes::RETIRED.contains(code))
         .filter(|code| !snapshots.contains(&format!(" {}: ", code.id)))
         .map(|code| code.id)
         .collect();
@@ -27,7 +28,7 @@ fn every_code_fires() {
 #[test]
 fn misdescribed_operations_are_reported() {
     let folder = counterpart_test_support::root().join("tests/toolkit/diagnostics");
-    let reports = ["CP1559", "CP1582", "CP1583", "CP1584", "CP1585"].map(|code| {
+    let reports = ["CP1559", "CP1582", "CP1583", "CP1584"].map(|code| {
         let text = std::fs::read_to_string(folder.join(format!("{code}.yaml")));
         let lowered = crate::lowered(&text.expect("the document"));
         crate::print::diagnostics(&lowered.diagnostics, &lowered.sources)

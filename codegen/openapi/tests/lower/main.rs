@@ -17,6 +17,7 @@ mod policies;
 mod print;
 mod problems;
 mod progenitor;
+mod repaired;
 mod responses;
 mod security;
 mod subtypes;

@@ -136,7 +136,7 @@ fn invalid_paths() {
         "\
 paths:
   /a/{id: { get: { responses: { '204': { description: Open. } } } }
-  b: { get: { responses: { '204': { description: Relative. } } } }
+  'ftp://b': { get: { responses: { '204': { description: Foreign. } } } }
   /c/{a}{b}: { get: { responses: { '204': { description: Adjacent. } } } }
   /d#fragment: { get: { operationId: d, responses: { '204': { description: Fragment. } } } }
 ",

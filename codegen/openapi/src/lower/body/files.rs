@@ -112,8 +112,10 @@ fn has_only_strings<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> bool {
 fn as_file(lowering: &Lowering<'_>, schema: Node<'_>) -> Vec<String> {
     let workspace = lowering.resolver.workspace();
     // OpenAPI 3.0 ignores keywords next to `$ref`, and other schemas may share the target.
-    match schema.get("$ref").filter(|_| lowering.resolver.version() == Version::V3_0) {
-        Some(reference) => overlay::replace(workspace, reference, overlay::FILE),
+    let reference = schema.get("$ref").filter(|_| lowering.resolver.version() == Version::V3_0);
+    // An update can't replace a list of types.
+    match reference.or(schema.get("type").filter(|types| types.is_array())) {
+        Some(obstacle) => overlay::replace(workspace, obstacle, overlay::FILE),
         None => overlay::update(workspace, schema, overlay::FILE),
     }
 }

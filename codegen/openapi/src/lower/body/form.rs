@@ -101,6 +101,7 @@ fn field<'a>(
     encoding: Option<Node<'a>>,
 ) -> Result<Field, Reported> {
     let Member { name, ty, kind } = member;
+    crate::lower::wire_name::of_field(lowering, name, medium.node.place());
     let named = encoding.and_then(|node| lowering.text(node, "style"));
     let explode = encoding.and_then(|node| node.get("explode")).and_then(Node::as_bool);
     let unstyled = named.is_none() && explode.is_none();

@@ -4,6 +4,7 @@ use super::super::context::{Lowering, Reported, resolved_docs};
 use super::super::names::{Claim, Scope, snake};
 use super::super::parameter::{kind::kind, style};
 use super::super::schema::Hint;
+use super::super::wire_name;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
@@ -44,6 +45,7 @@ pub(in super::super) fn fields<'a>(
 ) -> Result<Vec<HeaderField>, Reported> {
     let mut fields = Vec::new();
     for (name, node) in declared {
+        let name = wire_name::of_header(lowering, name, node.place());
         fields.extend(field(lowering, name, *node, &hint.then(name), direction)?);
     }
     let mut scope = Scope::new();

@@ -194,7 +194,10 @@ fn part<'a>(
         _ => None,
     };
     Ok(Part {
-        name: Name::new(property.name, field),
+        name: Name::new(
+            crate::lower::wire_name::of_field(lowering, property.name, medium.node.place()),
+            field,
+        ),
         docs,
         media_type,
         content,

@@ -11,8 +11,7 @@
 //
 // - `uploads.rs` finds uploads with no place for the file's bytes, such as a file in a JSON body.
 // - `streams.rs` finds a stream whose `schema` describes the whole event or an array of all items.
-// - `responses.rs` finds a `default` response that's the only success but has an error's schema,
-//   and a redirect that declares the file it points to as its own content.
+// - `responses.rs` finds a `default` response that's the only success but has an error's schema.
 //
 // `objects.rs` runs separately, and finds nullable request objects without properties, which some
 // frameworks write for any nullable type.
@@ -70,7 +69,6 @@ pub(super) fn check<'a>(lowering: &mut Lowering<'a>, drafts: &[Draft<'a>], sites
         for response in &operation.responses {
             let media = written_media(lowering, &response.origin, &response.media);
             streams::check(lowering, subject, &media);
-            responses::check_redirect(lowering, subject, response, &media);
             responses::check_error_as_result(lowering, subject, &media, &errors);
         }
     }

@@ -1,15 +1,13 @@
-//! Finds successful responses whose content belongs to another response: an error, or the target
-//! of a redirect.
+//! Finds an operation whose only success is an error response.
 
 use super::super::context::Lowering;
-use super::super::media_type::essence;
 use super::super::operation::Site;
 use super::super::{overlay, status};
 use super::{Subject, WrittenMedia};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
-use counterpart_model::{Content, Response, Status};
+use counterpart_model::{Response, Status};
 use std::collections::HashSet;
 
 /// Returns the schemas that describe an error somewhere, and a success nowhere. A `default`
@@ -65,56 +63,6 @@ pub(super) fn check_error_as_result<'a>(
         .at(subject.node.place(), "`default` also stands for success")
         .help_with_actions("document the success response, or accept any response", &actions);
     subject.report(lowering, LossKind::Result, warning);
-}
-
-/// Reports a redirect whose content is a file. Its own body is at most a short text or a web page.
-pub(super) fn check_redirect<'a>(
-    lowering: &mut Lowering<'a>,
-    subject: Subject<'_, 'a>,
-    response: &Response,
-    media: &[WrittenMedia<'_, 'a>],
-) {
-    let is_file = |one: &&WrittenMedia<'_, 'a>| match essence(&one.model.media_type).as_deref() {
-        Some("text/html" | "text/plain") => false,
-        Some("*/*") if one.node.get("schema").is_none() => false,
-        _ => matches!(one.model.content, Content::Bytes | Content::Text(_)),
-    };
-    let is_redirect =
-        matches!(response.status, Status::Exact(301..=303 | 307 | 308) | Status::Range(3));
-    let Some(file) = media.iter().find(is_file).filter(|_| is_redirect) else { return };
-
-    let message = format!(
-        "the {} response declares a file, but the client returns the redirect's own body",
-        response.status.key()
-    );
-    let advice = "remove the content, and download the file from the `Location` header's URL";
-    let actions = without_content(lowering, response, file.node).unwrap_or_default();
-    let warning = Diagnostic::warning(codes::operation::REDIRECT_CONTENT, message)
-        .at(file.node.place(), "redirects aren't followed")
-        .help_with_actions(advice, &actions);
-    subject.report(lowering, LossKind::Result, warning);
-}
-
-/// Returns the actions that replace a redirect's content with its `Location` header.
-fn without_content(
-    lowering: &Lowering<'_>,
-    response: &Response,
-    medium: Node<'_>,
-) -> Option<Vec<String>> {
-    let (holder, content, header) = if lowering.is_swagger() {
-        // The conversion moves a response's schema into the media type.
-        (medium.get("schema")?.parent()?, "schema", "{ type: string }")
-    } else {
-        (medium.parent()?.parent()?, "content", "{ schema: { type: string } }")
-    };
-    let path = overlay::target(lowering.resolver.workspace(), holder)?;
-
-    let mut actions = vec![overlay::remove_at(&format!("{path}.{content}"))];
-    if !response.headers.iter().any(|one| one.name.wire.eq_ignore_ascii_case("location")) {
-        actions
-            .push(overlay::update_at(&path, &format!("{{ headers: {{ Location: {header} }} }}")));
-    }
-    Some(actions)
 }
 
 fn schema_target<'a>(lowering: &Lowering<'a>, medium: Node<'a>) -> Option<Node<'a>> {

@@ -26,9 +26,9 @@ pub(super) fn roles(lowering: &Lowering<'_>, found: &[Found<'_>]) -> Vec<Role> {
         found.iter().map(|one| (one.method, path::shape(&one.template, &one.patterns))).collect();
     let mut serving: BTreeMap<&(Method, String), usize> = BTreeMap::new();
     for (index, (key, one)) in keys.iter().zip(found).enumerate() {
-        // A path without a fragment takes precedence over the same path with one.
+        // A path that is used as written takes precedence over one that was altered.
         let first = *serving.entry(key).or_insert(index);
-        if !one.fragment && found.get(first).is_some_and(|first| first.fragment) {
+        if !one.is_altered && found.get(first).is_some_and(|first| first.is_altered) {
             serving.insert(key, index);
         }
     }

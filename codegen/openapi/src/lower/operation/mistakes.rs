@@ -4,9 +4,9 @@
 //! next.
 
 use super::super::context::Lowering;
-use super::super::{overlay, path, security, skipped, status};
+use super::super::{overlay, path, skipped, status};
 use super::Site;
-use counterpart_diagnostic::{Diagnostic, LossKind, codes};
+use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{ApiKeyPlace, Method, Response, SchemeKind, Security, Status};
 
@@ -73,18 +73,29 @@ pub(super) fn check_operation_id(lowering: &mut Lowering<'_>, site: &Site<'_>) {
     lowering.diagnostics.push_loss(LossKind::Name, name, warning);
 }
 
-/// Marks an ignored `Authorization` parameter as a loss, unless a security scheme sets that header.
+/// Reports an ignored `Authorization` parameter. It's a loss unless a security scheme sets that
+/// header, and an error if a server would admit callers without a header that's required.
 pub(super) fn check_authorization(
     lowering: &mut Lowering<'_>,
     site: &Site<'_>,
     security: Option<&Security>,
 ) {
-    let Some(cause) = lowering.skipped.authorization.take() else { return };
-    let is_public =
-        |security: &Security| security.alternatives.iter().all(|one| one.schemes.is_empty());
-    if security.is_some_and(is_public) {
-        advise_authentication(lowering, site, &cause);
+    let Some((parameter, mut cause)) = lowering.skipped.authorization.take() else { return };
+    let is_required = parameter.get("required").and_then(Node::as_bool) == Some(true);
+    let is_unstated =
+        [site.operation, lowering.root].iter().all(|one| one.get("security").is_none());
+    if is_required && is_unstated && !lowering.options.has_no_server && site.webhook.is_none() {
+        let message = "a required `Authorization` parameter doesn't authenticate callers";
+        cause = Diagnostic::warning(codes::operation::PARAMETER_RESERVED, message)
+            .at(parameter.place(), "OpenAPI ignores this parameter")
+            .at(site.operation.place(), "this operation has no `security`")
+            .help(
+                "declare a security scheme and require it in `security`, or write `security: []` \
+                 if the handler checks the header itself",
+            )
+            .error_for(ErrorFor::Servers);
     }
+    lowering.diagnostics.push(cause.clone());
 
     let alternatives = security.iter().flat_map(|security| &security.alternatives);
     let required = alternatives.flat_map(|alternative| &alternative.schemes);
@@ -182,42 +193,4 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
         overlay::copy_to(&new, &old),
         overlay::remove_at(&old),
     ])
-}
-
-/// Tells a server's owner that an `Authorization` parameter leaves its operation public. Operations
-/// that share the parameter share one diagnostic, with an action for each.
-fn advise_authentication(lowering: &mut Lowering<'_>, site: &Site<'_>, cause: &Diagnostic) {
-    const ADVICE: &str = "the server doesn't authenticate these callers, so anyone can call the \
-                          operation; require a security scheme, such as a bearer token";
-
-    let has_handler = !lowering.options.has_no_server && site.webhook.is_none();
-    let Some(label) = cause.labels.first().filter(|_| has_handler) else { return };
-    let scheme = unused_scheme_name(lowering.root);
-    let definition = security::define_bearer_scheme(lowering, &scheme);
-
-    let workspace = lowering.resolver.workspace();
-    let requirement = format!("{{ security: [{{ {scheme}: [] }}] }}");
-    // An update appends to a list, so `security: [{}]` would still admit anonymous callers.
-    let update = match site.operation.get("security") {
-        Some(written) => overlay::replace(workspace, written, &requirement),
-        None => overlay::update(workspace, site.operation, &requirement),
-    };
-
-    let (_, actions) = lowering.skipped.repairs.entry(label.span).or_insert((ADVICE, Vec::new()));
-    if actions.is_empty() && !update.is_empty() {
-        actions.push(definition);
-    }
-    actions.extend(update);
-}
-
-/// Returns a name for a new bearer scheme. An overlay would change a scheme that already has it.
-fn unused_scheme_name(root: Node<'_>) -> String {
-    let schemes = root.at("/components/securitySchemes");
-    let mut name = "bearerAuth".to_owned();
-    let mut number = 1;
-    while schemes.is_some_and(|schemes| schemes.get(&name).is_some()) {
-        number += 1;
-        name = format!("bearerAuth{number}");
-    }
-    name
 }

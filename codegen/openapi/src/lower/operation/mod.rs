@@ -12,14 +12,16 @@
 // - `alike.rs` picks the server's operation among conflicting paths, such as `/pets/{id}` and
 //   `/pets/{name}`.
 // - `response.rs` sorts `responses`, including `default`, into successes and errors.
+//   `redirect.rs` replaces the file that a redirect declares with a `Location` header.
 // - `mistakes.rs` warns about a path like `/users/:id`, a hash as `operationId`, a missing success
-//   response, and a `GET` without response content. It also records the loss if no security scheme
-//   replaces an ignored `Authorization` parameter.
+//   response, and a `GET` without response content. It also reports an `Authorization` parameter
+//   that no security scheme replaces.
 
 mod alike;
 mod mistakes;
 mod naming;
 mod overloads;
+mod redirect;
 pub(super) mod response;
 pub(super) mod site;
 mod webhook;
@@ -35,7 +37,7 @@ use super::x_counterpart::{self, OperationNotation};
 use super::{body, parameter, security};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Operation, Policy, Served, ServiceId};
+use counterpart_model::{Operation, Policy, ServiceId};
 
 const OPERATION: &[&str] = &[
     "tags",
@@ -75,7 +77,7 @@ pub(super) fn lower<'a>(
 ) -> Result<Draft<'a>, Reported> {
     lowering.skipped.causes.clear();
     let draft = draft(lowering, site);
-    if !draft.as_ref().is_ok_and(|draft| !draft.operation.is_skipped()) {
+    if draft.is_err() {
         let causes = std::mem::take(&mut lowering.skipped.causes);
         lowering.skipped.add(LossKind::Operation, mistakes::operation_name(site), causes);
     }
@@ -93,12 +95,11 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     let parameters = parameter::lower(lowering, site);
     let body = body::lower(lowering, site);
     let answers = response::lower(lowering, site);
-    let requirements = security::requirements(lowering, site);
+    let security = security::requirements(lowering, site);
 
     mistakes::check_path(lowering, site);
     mistakes::check_operation_id(lowering, site);
-    let known = requirements.as_ref().ok().filter(|found| found.served != Served::Skipped);
-    mistakes::check_authorization(lowering, site, known.map(|found| &found.security));
+    mistakes::check_authorization(lowering, site, security.as_ref().ok());
     if let Ok(answers) = &answers {
         mistakes::check_responses(lowering, site, &answers.responses);
     }
@@ -106,7 +107,7 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     let parameters = parameters?;
     let mut body = body?;
     let mut answers = answers?;
-    let security::Requirements { security, served } = requirements?;
+    let security = security?;
     if let Some(body) = &mut body {
         body.json_form = body::json_form::lower(lowering, site, body, &security);
     }
@@ -127,7 +128,7 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
         method: site.method,
         path: site.template.clone(),
         servers,
-        served,
+        served: site.served.clone(),
         service: ServiceId(0),
         tags: tags.into_iter().filter_map(Node::as_str).map(str::to_owned).collect(),
         parameters,

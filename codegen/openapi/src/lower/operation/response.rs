@@ -6,6 +6,7 @@ use super::super::media_type::may_be_stream;
 use super::super::problem;
 use super::super::schema::Hint;
 use super::super::status;
+use super::redirect;
 use super::site::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
@@ -86,7 +87,14 @@ fn one<'a>(
             None => answers.errors.push(open(lowering, site, answer)?),
         }
     } else {
-        answers.responses.push(with_content(lowering, site, answer)?);
+        let written = answer.node;
+        let mut response = with_content(lowering, site, answer)?;
+        // A generated server sends what its document says.
+        let options = &lowering.options;
+        if !options.has_no_client && !options.is_for_progenitor && site.webhook.is_none() {
+            redirect::replace_file(&mut response, written);
+        }
+        answers.responses.push(response);
     }
     Ok(())
 }

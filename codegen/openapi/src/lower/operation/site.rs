@@ -5,6 +5,7 @@ use super::super::document;
 use super::super::path::{self, Parsed, Patterns};
 use super::super::path_item::declared_operations;
 use super::super::schema::Hint;
+use super::super::wire_name;
 use super::alike::{self, Role};
 use super::webhook::Webhook;
 use super::{naming, overloads};
@@ -110,8 +111,8 @@ pub(in super::super) fn sites<'a>(lowering: &mut Lowering<'a>) -> Vec<Site<'a>> 
 pub(super) struct Found<'a> {
     pub(super) template: PathTemplate,
     pub(super) patterns: Patterns,
-    /// Whether the path has a fragment, as in `/files#share`.
-    pub(super) fragment: bool,
+    /// Whether the path had a fragment, stray whitespace or no leading slash.
+    pub(super) is_altered: bool,
     pub(super) path: Node<'a>,
     /// See [`Site::path_item`].
     pub(super) items: Vec<Node<'a>>,
@@ -137,11 +138,43 @@ fn found_under<'a>(lowering: &mut Lowering<'a>, section: &str) -> Vec<Found<'a>>
             continue;
         }
         let Some(items) = path_items(lowering, node) else { continue };
-        if let Some(parsed) = template(lowering, text, node) {
+        let Some(repaired) = repair(lowering, text, node, &items) else { continue };
+        if let Some(parsed) = template(lowering, &repaired, node) {
+            let first = found.len();
             path_item(lowering, &mut found, &parsed, node, &items);
+            found.iter_mut().skip(first).for_each(|one| one.is_altered |= repaired != text);
         }
     }
     found
+}
+
+/// Trims a path, and gives it a leading slash. Reports a foreign URL, and returns `None` for it.
+fn repair(
+    lowering: &mut Lowering<'_>,
+    text: &str,
+    node: Node<'_>,
+    items: &[Node<'_>],
+) -> Option<String> {
+    let text = wire_name::trimmed(lowering, text);
+    // A key without operations is no path, but a `$ref` or a section that's indented too far.
+    let has_operations = || items.iter().any(|item| !declared_operations(*item).is_empty());
+    if text.starts_with('/') || lowering.options.is_for_progenitor || !has_operations() {
+        return Some(text.to_owned());
+    }
+
+    let servers = lowering.root.get("servers").into_iter().flat_map(Node::items);
+    let repaired = path::with_slash(text, servers.filter_map(|one| one.get("url")?.as_str()));
+    // The messages don't name the path, so that all paths share one diagnostic.
+    let code = codes::operation::PATH_TEMPLATE;
+    lowering.diagnostics.push(match repaired {
+        Some(_) => Diagnostic::warning(code, "a path does not begin with `/`")
+            .at(node.place(), "treated as relative to the server's URL")
+            .help("begin the path with `/`, and leave out the server's URL"),
+        None => Diagnostic::skipped(code, "a path is a URL that doesn't belong to any server")
+            .at(node.place(), "this path's operations are skipped")
+            .help("move the URL's scheme and host to the path's own `servers`"),
+    });
+    repaired
 }
 
 /// See [`Site::path_item`].
@@ -242,7 +275,7 @@ pub(super) fn path_item<'a>(
         found.push(Found {
             template: parsed.template.clone(),
             patterns: parsed.patterns.clone(),
-            fragment: parsed.fragment.is_some(),
+            is_altered: parsed.fragment.is_some(),
             path,
             items: items.to_vec(),
             method: *method,

@@ -31,6 +31,7 @@ use super::operation::Site;
 use super::overlay;
 use super::path;
 use super::schema::Hint;
+use super::wire_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
@@ -167,6 +168,12 @@ fn written<'a>(
     };
     lowering.known(node, "a parameter", PARAMETER);
     lowering.known_aside(node);
+    let name = match place {
+        Place::Header => wire_name::of_header(lowering, name, node.place()),
+        Place::Cookie => wire_name::trimmed(lowering, name),
+        Place::Query => wire_name::of_field(lowering, name, node.place()),
+        Place::Path => name,
+    };
     if place == Place::Header && is_reserved(name) {
         report_reserved(lowering, name, node);
         return Ok(None);
@@ -182,7 +189,7 @@ fn is_reserved(name: &str) -> bool {
         .any(|reserved| name.eq_ignore_ascii_case(reserved))
 }
 
-fn report_reserved(lowering: &mut Lowering<'_>, name: &str, node: Node<'_>) {
+fn report_reserved<'a>(lowering: &mut Lowering<'a>, name: &str, node: Node<'a>) {
     let message = format!(
         "header parameter `{name}` is ignored: OpenAPI describes it with media types or security \
          schemes instead"
@@ -194,9 +201,11 @@ fn report_reserved(lowering: &mut Lowering<'_>, name: &str, node: Node<'_>) {
             "use a security scheme, or call `.with_credential(Credential::bearer(token))` on the \
              client (`with_header` for operations with `security: []`)",
         );
-        lowering.skipped.authorization = Some(diagnostic.clone());
+        // What it means depends on the operation's `security`.
+        lowering.skipped.authorization = Some((node, diagnostic));
+    } else {
+        lowering.diagnostics.push(diagnostic);
     }
-    lowering.diagnostics.push(diagnostic);
 }
 
 fn newer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Reported {

@@ -1,14 +1,16 @@
 //! Reads security schemes, and the requirements of operations.
 
+pub(super) mod misplaced;
+
 use super::context::{Lowering, Reported, docs, expectation, origin};
 use super::names::fields;
 use super::operation::Site;
-use super::overlay;
 use super::schema::literal;
-use counterpart_diagnostic::{Diagnostic, Span, codes};
+use super::{overlay, wire_name};
+use counterpart_diagnostic::{Diagnostic, ErrorFor, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security, Served,
+    Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security,
 };
 
 #[derive(Debug, Default)]
@@ -100,7 +102,7 @@ fn kind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Result<SchemeKind, R
         "oauth2" | "openIdConnect" => Ok(SchemeKind::Bearer),
         "mutualTLS" => Ok(SchemeKind::MutualTls),
         "apiKey" => {
-            let name = lowering.required_text(node, "name")?.to_owned();
+            let name = lowering.required_text(node, "name")?;
             let place = match lowering.required_text(node, "in")? {
                 "query" => ApiKeyPlace::Query,
                 "header" => ApiKeyPlace::Header,
@@ -113,7 +115,12 @@ fn kind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Result<SchemeKind, R
                     ));
                 }
             };
-            Ok(SchemeKind::ApiKey(place, name))
+            let name = match place {
+                ApiKeyPlace::Header => wire_name::of_header(lowering, name, node.place()),
+                ApiKeyPlace::Cookie => wire_name::trimmed(lowering, name),
+                ApiKeyPlace::Query => wire_name::of_field(lowering, name, node.place()),
+            };
+            Ok(SchemeKind::ApiKey(place, name.to_owned()))
         }
         other => {
             let diagnostic = unsupported(node, &format!("unknown security scheme type `{other}`"));
@@ -147,17 +154,11 @@ fn with_type_help(diagnostic: Diagnostic, lowering: &Lowering<'_>, scheme: Node<
     )
 }
 
-/// An operation's `security`, and who may handle it as a result.
-pub(super) struct Requirements {
-    pub(super) security: Security,
-    pub(super) served: Served,
-}
-
 /// Reads the requirements of an operation, or else those of the whole document.
 pub(super) fn requirements<'a>(
     lowering: &mut Lowering<'a>,
     site: &Site<'a>,
-) -> Result<Requirements, Reported> {
+) -> Result<Security, Reported> {
     let operation = site.operation;
     // The document's `security` names credentials that callers send. The owner of the API does not
     // send them back.
@@ -169,15 +170,30 @@ pub(super) fn requirements<'a>(
     // An empty value such as `null` can't have meant a requirement, unless it overrides one.
     let is_harmless =
         [holder, lowering.root].iter().all(|one| one.get("security").is_none_or(is_blank));
-    if let Some(list) = holder.get("security").filter(|list| !list.is_array() && !is_harmless)
-        && let Some(outcome) = skip_handler(lowering, site, list)
-    {
-        return outcome;
+    let list = holder.get("security");
+    if let Some(list) = list.filter(|list| !list.is_array()) {
+        // Only a handler could let the wrong caller in. A client sends all its credentials.
+        let options = &lowering.options;
+        let is_skipped = match site.webhook {
+            None => !options.has_no_server && !is_harmless,
+            // A webhook inherits no requirement, so an empty value overrides nothing.
+            Some(_) => !options.has_no_client && !is_blank(list),
+        };
+        if is_skipped {
+            let label = "handlers can't enforce this requirement";
+            return Err(lowering.report(malformed(lowering, list, "an array", label)));
+        }
+        lowering.diagnostics.push(malformed(
+            lowering,
+            list,
+            "an array",
+            "not a list of requirements",
+        ));
     }
 
     let mut alternatives = Vec::new();
     let mut failed = false;
-    for node in lowering.list(holder, "security") {
+    for node in list.into_iter().flat_map(Node::items) {
         match alternative(lowering, operation, node) {
             Ok(alternative) => alternatives.push(alternative),
             Err(Reported) => failed = true,
@@ -188,40 +204,9 @@ pub(super) fn requirements<'a>(
         return Err(Reported);
     }
 
-    let ignores_credentials = alternatives.is_empty()
-        && holder.get("security").is_some_and(|list| list.is_array() || is_harmless);
-    let security = Security { alternatives, ignores_credentials };
-    Ok(Requirements { security, served: site.served.clone() })
-}
-
-/// Skips the handler of an operation whose `security` isn't an array. Returns `None` if there's no
-/// handler to skip.
-///
-/// Only a handler could let the wrong caller in. The calling side keeps the operation and sends all
-/// its credentials, and tools such as `diff` can still check the rest of it.
-fn skip_handler(
-    lowering: &mut Lowering<'_>,
-    site: &Site<'_>,
-    list: Node<'_>,
-) -> Option<Result<Requirements, Reported>> {
-    let has_server = !lowering.options.has_no_server;
-    let has_client = !lowering.options.has_no_client;
-    let (has_handler, has_caller, label) = if site.webhook.is_none() {
-        (has_server, has_client, "servers skip the operations with this requirement")
-    } else {
-        // A webhook inherits no requirement, so an empty value overrides nothing. Crates with both
-        // sides skip it all the same.
-        let has_handler = has_client && (has_server || !is_blank(list));
-        (has_handler, has_server, "the receiver skips this webhook")
-    };
-    if !has_handler {
-        return None;
-    }
-
-    let reported = report_malformed(lowering, list, "an array", label);
-    let only_callable = Requirements { security: Security::default(), served: Served::Skipped };
-    let is_kept = has_caller && !lowering.options.omits_skipped;
-    Some(if is_kept { Ok(only_callable) } else { Err(reported) })
+    let ignores_credentials =
+        alternatives.is_empty() && list.is_some_and(|list| list.is_array() || is_harmless);
+    Ok(Security { alternatives, ignores_credentials })
 }
 
 fn is_blank(node: Node<'_>) -> bool {
@@ -236,8 +221,8 @@ fn alternative<'a>(
     let mut schemes = Vec::new();
     let node = lowering.follow(node).ok_or(Reported)?.node;
     if !node.is_object() {
-        let label = "operations with this requirement are skipped";
-        return Err(report_malformed(lowering, node, "an object", label));
+        let label = "operations with this requirement can't be generated";
+        return Err(lowering.report(malformed(lowering, node, "an object", label)));
     }
     for member in node.members() {
         let at = lowering.schemes.all.iter().position(|scheme| scheme.name.wire == member.name);
@@ -259,9 +244,9 @@ fn alternative<'a>(
     }
 }
 
-/// Returns the scopes that a requirement lists for a scheme, and warns about malformed ones.
+/// Returns the scopes that a requirement lists for a scheme, and reports malformed ones.
 fn required_scopes(lowering: &mut Lowering<'_>, list: Node<'_>) -> Vec<String> {
-    let (malformed, expected) = if list.is_array() || is_blank(list) {
+    let (malformed, expected) = if list.is_array() {
         (list.items().find(|scope| scope.as_str().is_none()), "a string")
     } else {
         (Some(list), "an array of scopes")
@@ -270,33 +255,28 @@ fn required_scopes(lowering: &mut Lowering<'_>, list: Node<'_>) -> Vec<String> {
         let message = format!("{}, found {}", expectation(node, expected), node.described());
         lowering.diagnostics.push(
             Diagnostic::warning(codes::operation::MALFORMED_SCOPES, message)
-                .at(node.span(), "this scope isn't enforced")
-                .help(r#"write the scopes as an array of strings, such as `["read", "write"]`"#),
+                .at(node.span(), "not a scope that can be enforced")
+                .help(r#"write the scopes as an array of strings, such as `["read", "write"]` or `[]`"#)
+                .error_for(ErrorFor::Servers),
         );
     }
     list.items().filter_map(Node::as_str).map(str::to_owned).collect()
 }
 
-/// Reports a `security` list or entry of the wrong type.
+/// The diagnostic for a `security` list or entry of the wrong type.
 ///
 /// There's no overlay action, because a wrong guess could make the operations public.
-fn report_malformed(
-    lowering: &mut Lowering<'_>,
-    node: Node<'_>,
-    expected: &str,
-    label: &str,
-) -> Reported {
+fn malformed(lowering: &Lowering<'_>, node: Node<'_>, expected: &str, label: &str) -> Diagnostic {
     let message = format!("{}, found {}", expectation(node, expected), node.described());
     let scheme = lowering.schemes.all.first().map_or("SCHEME", |scheme| &scheme.name.wire);
     let help = format!(
         "write `security: [{{ {scheme}: [] }}]` to require credentials, or `security: [{{}}]` to \
          allow anonymous callers"
     );
-    lowering.report(
-        Diagnostic::warning(codes::operation::WRONG_TYPE, message)
-            .at(node.span(), label)
-            .help(help),
-    )
+    Diagnostic::warning(codes::operation::WRONG_TYPE, message)
+        .at(node.span(), label)
+        .help(help)
+        .error_for(ErrorFor::Servers)
 }
 
 /// Reports an entry of a security requirement whose key isn't a defined scheme.
@@ -339,7 +319,7 @@ fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> 
 }
 
 /// Returns the overlay action that defines a scheme for bearer tokens.
-pub(super) fn define_bearer_scheme(lowering: &Lowering<'_>, name: &str) -> String {
+fn define_bearer_scheme(lowering: &Lowering<'_>, name: &str) -> String {
     let key = overlay::yaml_string(name);
     let definition = if lowering.is_swagger() {
         let scheme = "{ type: apiKey, in: header, name: Authorization }";

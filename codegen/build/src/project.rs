@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::{Sources, Span};
+use counterpart_diagnostic::{FileText, Sources, Span};
 use counterpart_emit::{Layout, Membership, Package, Runtime};
 use serde::Deserialize;
 
@@ -74,7 +74,7 @@ impl Project {
     /// The line with the version in `contract.toml`; the start of the file if there is none.
     pub(crate) fn version_place(&self, sources: &mut Sources) -> Span {
         let path = self.folder.join(MANIFEST);
-        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        let text = FileText::read(&path).unwrap_or_default();
         let starts =
             |line: &str| line.split_once('=').is_some_and(|(key, _)| key.trim() == "version");
         let mut start = 0;
@@ -137,7 +137,7 @@ pub fn projects(folder: &Path) -> Result<Vec<Project>, String> {
 
 /// Returns true if the `contract.toml` next to a document names it.
 pub(crate) fn is_project_document(document: &Path) -> bool {
-    let text = std::fs::read_to_string(document.with_file_name(MANIFEST)).unwrap_or_default();
+    let text = FileText::read(&document.with_file_name(MANIFEST)).unwrap_or_default();
     toml::from_str::<Manifest>(&text)
         .is_ok_and(|manifest| document.with_file_name(manifest.document) == document)
 }
@@ -145,7 +145,7 @@ pub(crate) fn is_project_document(document: &Path) -> bool {
 fn project(folder: &Path) -> Result<Project, String> {
     let path = folder.join(MANIFEST);
     let fault = |message: &dyn std::fmt::Display| format!("{}: {message}", path.display());
-    let text = std::fs::read_to_string(&path).map_err(|error| fault(&error))?;
+    let text = FileText::read(&path).map_err(|error| fault(&error))?;
     let manifest: Manifest = toml::from_str(&text).map_err(|error| fault(&error))?;
     let is_proto = counterpart_proto::is_proto_file(Path::new(&manifest.document));
     if let Some(interface) = manifest.interface {

@@ -11,7 +11,7 @@ use crate::arguments::{CrateOptions, Format, Generate};
 use crate::exit_status::ExitStatus;
 use crate::handlers::Surveys;
 use crate::target::Target;
-use crate::{handlers, installation, private_files, project, report, shell};
+use crate::{handlers, installation, project, report, shell};
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     let status = generate_selected(arguments)?;
@@ -105,7 +105,7 @@ pub(crate) fn generate_crate(
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
     }
-    target.print_notes_on_code(&generation, surveys, arguments.format);
+    target.print_notes(&generation, surveys, arguments.format);
     if arguments.dry_run && !arguments.handlers && arguments.format == Format::Text {
         crate::init::server_gaps::print_all_edits(&generation);
     }
@@ -140,10 +140,6 @@ fn update(target: &Target, generation: &Generation, arguments: &Generate) -> std
     let written = report::counted(done.written.len(), "file", "files");
     eprintln!("`{}`: {written} written, {} unchanged", target.folder.display(), done.unchanged);
     done.removed.iter().for_each(|path| eprintln!("removed {}", path.display()));
-    // Handlers are written later, and can quote the contract too.
-    if !done.written.is_empty() || arguments.handlers {
-        private_files::warn(&target.build, generation, &target.folder);
-    }
     Ok(true)
 }
 

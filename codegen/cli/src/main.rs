@@ -43,7 +43,6 @@ mod mock;
 mod new;
 mod notes;
 mod pages;
-mod private_files;
 mod project;
 mod publish;
 mod remote;

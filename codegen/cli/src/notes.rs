@@ -6,22 +6,11 @@ use counterpart_build::config::{self, RuntimeSource};
 use crate::arguments::Format;
 use crate::handlers::Surveys;
 use crate::target::Target;
-use crate::{installation, private_files, report};
+use crate::{installation, report};
 
 impl Target {
-    /// Prints what the user should know about a crate that was just written.
+    /// Prints what the user should know about a crate, whether or not any file was written.
     pub(crate) fn print_notes(
-        &self,
-        generation: &Generation,
-        surveys: &mut Surveys,
-        format: Format,
-    ) {
-        private_files::warn(&self.build, generation, &self.folder);
-        self.print_notes_on_code(generation, surveys, format);
-    }
-
-    /// Prints the notes that apply whether or not any file was written.
-    pub(crate) fn print_notes_on_code(
         &self,
         generation: &Generation,
         surveys: &mut Surveys,

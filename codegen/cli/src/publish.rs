@@ -5,8 +5,8 @@ use counterpart_build::{Build, Generation, Language, Publication};
 
 use crate::arguments::Publish;
 use crate::exit_status::ExitStatus;
+use crate::report;
 use crate::source::{self, Command, Location, Source};
-use crate::{private_files, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     let source = Source::in_working_tree(Location::new(
@@ -32,9 +32,6 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     let publication =
         publication.map_err(|error| format!("failed to publish the contract: {error}"))?;
     report::print(&generation, arguments.format);
-    if let Publication::New(path) = &publication {
-        private_files::warn(&build, &generation, path);
-    }
     match publication {
         Publication::New(path) if is_replacing => {
             eprintln!("replaced {}", path.display());

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use counterpart_build::LoadedDocument;
 use counterpart_conform::http::{Client, Request, Response};
+use counterpart_diagnostic::FileText;
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace, with_base};
 use counterpart_model::Server;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
@@ -199,10 +200,11 @@ impl Origin {
         let Page { url, body } = self.document(asked)?;
         let folder = |url: &Url| url.join(".").map(|folder| folder.path().to_owned()).ok();
         let moved = folder(&url).filter(|new| Some(new) != folder(asked).as_ref());
-        let (Some(folder), Ok(text)) = (moved, std::str::from_utf8(&body)) else { return Ok(body) };
+        let FileText { text, is_valid } = FileText::decode(&body);
+        let Some(folder) = moved.filter(|_| is_valid) else { return Ok(body) };
 
         let folder = utf8_percent_encode(&folder, YAML_SIGNS).to_string();
-        Ok(with_base(asked.path(), text, &folder).into_bytes())
+        Ok(with_base(asked.path(), &text, &folder).into_bytes())
     }
 
     /// Follows redirects within the origin.
@@ -244,15 +246,15 @@ impl Origin {
 
 /// The media type decides nothing, since servers label YAML as anything, even as HTML.
 fn body_of(response: Response) -> Result<Vec<u8>, String> {
-    let text = response.body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&response.body);
-    let is_markup = text.trim_ascii_start().starts_with(b"<");
+    let FileText { text, is_valid } = FileText::decode(&response.body);
+    let is_markup = text.trim_start().starts_with('<');
     match response.status {
         200 if is_markup => {
             Err("it is a web page, such as a login form or viewer; pass the raw JSON or YAML URL"
                 .to_owned())
         }
         200 => match response.header("content-encoding") {
-            Some(coding) if str::from_utf8(text).is_err() => Err(format!(
+            Some(coding) if !is_valid => Err(format!(
                 "failed to decode the response (`Content-Encoding: {}`); expected UTF-8 text, \
                  optionally compressed with gzip or deflate",
                 coding.escape_debug()

@@ -1,11 +1,8 @@
 //! Runs git in the user's repository.
 
-use std::collections::BTreeSet;
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-
-use counterpart_document::load::normalize;
 
 /// The top folder of the working tree around the current folder.
 pub(crate) fn top_of_repository() -> io::Result<PathBuf> {
@@ -22,30 +19,23 @@ pub(crate) fn tracked_crates() -> Vec<PathBuf> {
     files.filter_map(Path::parent).map(Path::to_owned).collect()
 }
 
-/// Returns the paths that the repository at `top` ignores. All of them must be below `top`.
-pub(crate) fn ignored_paths(top: &Path, paths: &[&Path]) -> io::Result<BTreeSet<PathBuf>> {
+/// Returns true if the repository at `top` ignores a path below it, and tracks nothing there.
+pub(crate) fn is_ignored(top: &Path, path: &Path) -> bool {
     // Without the `./`, git would take a leading colon for a pathspec's magic.
-    let relative = paths.iter().flat_map(|path| path.strip_prefix(top));
-    let names: Vec<String> = relative.map(|path| format!("./{}\0", path.display())).collect();
-
-    // A `.git` from a third party's archive could name any program as its file system monitor.
-    let mut git = Command::new("git");
-    git.args(["--git-dir=.git", "-c", "core.fsmonitor=", "check-ignore", "--stdin", "-z"]);
-    git.current_dir(top).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
-    let mut child = git.spawn()?;
-    let mut input = child.stdin.take().expect("the input is piped");
-    let output = std::thread::scope(|scope| {
-        // Git stops reading while its output is full.
-        scope.spawn(move || input.write_all(names.concat().as_bytes()));
-        child.wait_with_output()
-    })?;
-
-    // The exit code is 1 if nothing is ignored.
-    if !matches!(output.status.code(), Some(0 | 1)) {
-        return Err(io::Error::other("`git check-ignore` failed"));
-    }
-    let ignored = String::from_utf8_lossy(&output.stdout);
-    Ok(ignored.split_terminator('\0').map(|name| normalize(&top.join(name))).collect())
+    let relative = Path::new(".").join(path.strip_prefix(top).unwrap_or(path));
+    let ask = |arguments: &[&str]| {
+        // A `.git` from a third party's archive could name any program as its file system monitor.
+        let mut git = Command::new("git");
+        git.args(["--git-dir=.git", "-c", "core.fsmonitor="]).args(arguments).arg(&relative);
+        // `check-ignore` refuses to run with any of these.
+        for kind in ["LITERAL", "GLOB", "NOGLOB", "ICASE"] {
+            git.env_remove(format!("GIT_{kind}_PATHSPECS"));
+        }
+        git.current_dir(top).stdin(Stdio::null()).output().is_ok_and(|out| out.status.success())
+    };
+    // `check-ignore` would look up the path in the index as a pattern.
+    ask(&["check-ignore", "--no-index", "--"])
+        && !ask(&["--literal-pathspecs", "ls-files", "--error-unmatch", "--"])
 }
 
 /// Runs git in the repository of the current folder, and returns its output.

@@ -40,8 +40,14 @@ impl Target {
         let is_new = found.is_none();
         let saved = found.unwrap_or_default();
 
-        let contract = Contract::new(arguments.input.paths(), &saved, &folder)
-            .ok_or("specify a document: `counterpart generate openapi.yaml --output my-api`")?;
+        let contract = Contract::new(arguments.input.paths(), &saved, &folder);
+        let contract = contract.ok_or_else(|| {
+            if is_new {
+                "specify a document: `counterpart generate openapi.yaml --output my-api`".to_owned()
+            } else {
+                config::missing_document(&folder)
+            }
+        })?;
         let build = contract.build();
         let language = build.language()?;
 

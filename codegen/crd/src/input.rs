@@ -4,7 +4,7 @@ use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::{Diagnostics, SourceId, Sources};
+use counterpart_diagnostic::{Diagnostics, FileText, SourceId, Sources};
 use counterpart_document::load::{
     Disk, Document, Files, Format, MAX_BYTES, Node, parse_part, yaml_documents,
 };
@@ -42,15 +42,10 @@ pub fn holds_definitions(file: &Path) -> bool {
 }
 
 fn inspect(file: &Path) -> io::Result<bool> {
-    let mut bytes = Disk.read(file, MAX_BYTES)?;
-    // Makes UTF-16 legible enough to recognise it. `load` then names the encoding as the fault.
-    if bytes.contains(&0) {
-        bytes.retain(|byte| !matches!(byte, 0 | 0xFE | 0xFF));
-    }
-    if !mentions_definitions(&bytes) {
+    let FileText { text, .. } = FileText::decode(&Disk.read(file, MAX_BYTES)?);
+    if !mentions_definitions(text.as_bytes()) {
         return Ok(false);
     }
-    let text = String::from_utf8_lossy(&bytes);
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
     let source = sources.add(file.display().to_string(), text);

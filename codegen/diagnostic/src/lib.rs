@@ -26,7 +26,6 @@
 mod code;
 pub mod codes;
 mod diagnostic;
-mod hidden;
 mod loss;
 pub mod render;
 mod source;
@@ -35,8 +34,6 @@ mod text;
 
 pub use code::Code;
 pub use diagnostic::{Diagnostic, Diagnostics, ErrorFor, Label, Losses, Severity};
-#[doc(hidden)]
-pub use hidden::is_hidden_path;
 pub use loss::{Loss, LossKind};
 pub use source::{Position, Source, SourceId, Sources, Span};
 pub use suggest::{invisible_character, nearest_name};

@@ -5,7 +5,6 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use counterpart_diagnostic::is_hidden_path;
 use counterpart_model::rpc::{ExternPackage, ProstSettings};
 use protox::file::File;
 
@@ -201,7 +200,7 @@ impl Documents {
                 let folder = shown.trim_end_matches('/');
                 let shown =
                     if shown.is_empty() { name.to_owned() } else { format!("{folder}/{name}") };
-                Document::of_content(name, shown, &read(&path))
+                Document::of_content(name, &path, shown, &read(&path))
             }
         };
         Some(Arc::new(document))
@@ -219,15 +218,20 @@ impl Document {
         document
     }
 
-    pub(crate) fn of_content(name: &str, shown: String, content: &io::Result<Vec<u8>>) -> Self {
+    pub(crate) fn of_content(
+        name: &str,
+        path: &Path,
+        shown: String,
+        content: &io::Result<Vec<u8>>,
+    ) -> Self {
         let document = match content {
             Ok(bytes) => Self::parse(name, shown, bytes),
             Err(error) => return Self::unreadable(shown, error.to_string()),
         };
-        // A syntax error would quote a file such as `.env`.
-        let is_proto = document.file().is_some() || crate::is_proto_file(Path::new(name));
-        if is_hidden_path(name) && !is_proto {
-            return Self::unreadable(document.shown, "it's hidden, and isn't a proto".to_owned());
+        // A syntax error would quote a file such as `.env`, also through a link.
+        let is_proto = || crate::is_proto_file(&path.canonicalize().unwrap_or_default());
+        if document.file().is_none() && !is_proto() {
+            return Self::unreadable(document.shown, "it isn't a `.proto` file".to_owned());
         }
         document
     }

@@ -4,8 +4,9 @@
 //! The compiler stops at the first of them. Checking them here reports all in one run.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Span, codes};
 use protox::file::File;
 
 use crate::documents::{Content, Document, Documents, Files, VendorDirectory};
@@ -133,6 +134,11 @@ fn check_imports(
         files.values().filter_map(|document| document.file()).map(File::file_descriptor_proto)
     {
         for (name, index) in file.dependency.iter().zip(0..) {
+            let place = || places.of_descriptor(file).span(&[DEPENDENCY, index]);
+            let is_read = files.get(name).is_some_and(|imported| imported.file().is_some());
+            if is_read && !crate::is_proto_file(Path::new(name)) {
+                diagnostics.push(without_extension(name, place()));
+            }
             if files.contains_key(name)
                 || !seen.insert(name)
                 || library::built_in_file(name).is_some()
@@ -147,11 +153,19 @@ fn check_imports(
             };
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
-                    .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
+                    .at(place(), "imported here")
                     .help(help),
             );
         }
     }
+}
+
+/// Imports are copied with the contract, so they mustn't reach any other kind of file.
+fn without_extension(name: &str, place: Span) -> Diagnostic {
+    Diagnostic::warning(codes::proto::IMPORT, format!("import `{name}` doesn't end in `.proto`"))
+        .at(place, "imported here")
+        .help("rename the file")
+        .error_for(ErrorFor::Everyone)
 }
 
 fn missing_import_help(name: &str, documents: &Documents) -> String {

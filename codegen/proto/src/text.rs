@@ -1,6 +1,8 @@
-//! The text of a file as editors save it: with a byte order mark, in UTF-16, with any line ends.
+//! The text of a proto, with the line ends that the compiler expects.
 
 use std::ops::Range;
+
+use counterpart_diagnostic::FileText;
 
 /// Text with `\n` as its only line end.
 #[derive(Debug, Clone, Default)]
@@ -12,49 +14,12 @@ pub(crate) struct Text {
 
 impl Text {
     pub(crate) fn decode(bytes: &[u8]) -> Self {
-        let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-            let units = bytes.chunks(2).map(|pair| pair.try_into().map_or(0xD800, unit));
-            Self::collect(char::decode_utf16(units).map(Result::ok))
-        };
-        match bytes {
-            [0xFF, 0xFE, rest @ ..] => utf16(rest, u16::from_le_bytes),
-            [0xFE, 0xFF, rest @ ..] => utf16(rest, u16::from_be_bytes),
-            // Without a mark, the first character tells: it is ASCII in every valid file.
-            [1..=0x7F, 0, ..] => utf16(bytes, u16::from_le_bytes),
-            [0, 1..=0x7F, ..] => utf16(bytes, u16::from_be_bytes),
-            _ => Self::of_utf8(bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes)),
-        }
-    }
-
-    fn of_utf8(bytes: &[u8]) -> Self {
-        if let Some(text) = str::from_utf8(bytes).ok().filter(|text| !text.contains('\r')) {
-            return Self { text: text.to_owned(), invalid: Vec::new() };
-        }
-        Self::collect(bytes.utf8_chunks().flat_map(|chunk| {
-            let invalid = (!chunk.invalid().is_empty()).then_some(None);
-            chunk.valid().chars().map(Some).chain(invalid)
-        }))
-    }
-
-    /// `None` is a sequence of invalid bytes.
-    fn collect(characters: impl Iterator<Item = Option<char>>) -> Self {
-        let characters: Vec<Option<char>> = characters.collect();
+        let mut file = FileText::decode(bytes);
         // The compiler ends a comment only at `\n`, so a file with other line ends would be one
         // long comment.
-        let lone_return = if characters.contains(&Some('\n')) { ' ' } else { '\n' };
-        let mut decoded = Self::default();
-        for (index, character) in characters.iter().enumerate() {
-            match character {
-                Some('\r') if characters.get(index + 1) == Some(&Some('\n')) => {}
-                Some('\r') => decoded.text.push(lone_return),
-                Some(character) => decoded.text.push(*character),
-                None => {
-                    decoded.invalid.push(decoded.text.len());
-                    decoded.text.push(char::REPLACEMENT_CHARACTER);
-                }
-            }
-        }
-        decoded
+        let lone_return = if file.text.contains('\n') { " " } else { "\n" };
+        file.text = file.text.replace("\r\n", "\n").replace('\r', lone_return);
+        Self { invalid: file.invalid_offsets().collect(), text: file.text }
     }
 
     /// The first invalid bytes that are not in a comment of Protocol Buffers.

@@ -54,5 +54,5 @@ pub(super) fn parse_our_side(text: &str) -> Result<toml::Table, toml::de::Error>
 
 /// Reads a TOML file with [`parse_our_side`]. Returns `None` if it's missing or invalid.
 pub(crate) fn read_toml(file: &Path) -> Option<toml::Table> {
-    parse_our_side(&std::fs::read_to_string(file).ok()?).ok()
+    parse_our_side(&counterpart_diagnostic::FileText::read(file).ok()?).ok()
 }

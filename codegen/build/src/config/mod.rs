@@ -23,6 +23,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use counterpart_diagnostic::FileText;
 use serde::{Deserialize, Serialize};
 use toml::de::DeTable;
 
@@ -119,6 +120,15 @@ pub struct Config {
     pub dependencies: toml::Table,
 }
 
+/// The error for a crate whose options name no contract.
+pub fn missing_document(folder: &Path) -> String {
+    format!(
+        "`{}` is missing the `document` key; add `document = \"openapi.yaml\"`, with a path \
+         relative to that file",
+        counterpart_document::load::normalize(&folder.join(FILE)).display()
+    )
+}
+
 /// A path or a name, or a list of them.
 #[derive(Debug, Default, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "toml::Value", into = "toml::Value")]
@@ -183,7 +193,8 @@ impl Config {
         };
         let invalid = |error: toml::de::Error| mistake(error.message(), error.span());
 
-        let table = DeTable::parse(text).map_err(invalid)?.into_inner();
+        let table = DeTable::parse(text).map_err(|error| Unreadable::syntax(path, text, &error))?;
+        let table = table.into_inner();
         if let Some(pages) = table.get("pages").filter(|pages| pages.get_ref().is_table()) {
             let message =
                 "`pages` is a list of rules; begin each rule with `[[pages]]` instead of `[pages]`";
@@ -217,7 +228,7 @@ impl Config {
     }
 
     fn read_file(path: &Path) -> Result<Self, Unreadable> {
-        let text = std::fs::read_to_string(path).map_err(|error| Unreadable::file(path, &error))?;
+        let text = FileText::read(path).map_err(|error| Unreadable::file(path, &error))?;
         Self::parse(path, &text)
     }
 

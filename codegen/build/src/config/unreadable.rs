@@ -4,7 +4,7 @@ use std::io;
 use std::ops::Range;
 use std::path::Path;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes, invisible_character};
 
 use crate::document::errors;
 use crate::runtime_pin::{hide_credentials, mask_credentials};
@@ -21,6 +21,17 @@ impl Unreadable {
     pub(super) fn file(path: &Path, error: &io::Error) -> Self {
         let message = format!("{}: {error}", path.display());
         Self::new(Diagnostic::error(codes::load::FILE, message), Sources::default())
+    }
+
+    /// Names an invisible character at the error, which pasted text often has.
+    pub(super) fn syntax(path: &Path, text: &str, error: &toml::de::Error) -> Self {
+        let place = error.span().unwrap_or_default();
+        let found: String = text.get(place.start..).unwrap_or_default().chars().take(1).collect();
+        let message = invisible_character(&found).map_or_else(
+            || error.message().to_owned(),
+            |character| format!("found {character}; remove it, or replace it with a regular space"),
+        );
+        Self::content(path, text, &message, place)
     }
 
     /// `place` has the bytes of the mistake in `text`.

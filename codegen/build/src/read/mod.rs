@@ -19,6 +19,7 @@ use counterpart_check::evolution::{Change, Versioned};
 use counterpart_check::verdict::Report;
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span};
+use counterpart_document::load::Public;
 use counterpart_model::{Contract, Version, rpc};
 use counterpart_openapi::{PageReport, ServerGaps};
 
@@ -105,6 +106,18 @@ pub(crate) fn read(
     Reading::new(language).fill(settings, subject, progress)
 }
 
+/// Returns the directory whose files an old version reads, even if they have no definitions.
+fn public_directory<'s>(settings: &'s Settings, subject: Subject<'s>) -> Option<&'s Path> {
+    let snapshots = |root: &'s Path| root.ancestors().find(|above| above.ends_with("published"));
+    match subject {
+        Subject::Published(root) => snapshots(root),
+        Subject::Compared(_) => {
+            settings.revision.as_deref().or_else(|| snapshots(settings.first_input()))
+        }
+        Subject::Current | Subject::Tool | Subject::Copy(_) => None,
+    }
+}
+
 impl Reading {
     pub(crate) fn new(language: Language) -> Self {
         Self {
@@ -169,6 +182,7 @@ impl Reading {
         self.model = match self.language {
             Language::OpenApi => {
                 let files = |path: &Path| openapi::read_file(settings, subject, path);
+                let files = Public { files, directory: public_directory(settings, subject) };
                 let document = openapi::read(settings, subject, &files, &mut self, progress);
                 document.map(|document| Model::OpenApi(document.into()))
             }

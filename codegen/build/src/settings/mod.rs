@@ -100,6 +100,8 @@ pub(crate) struct Settings {
     pub(crate) lint: Option<Lint>,
     /// The folder that references cannot leave.
     pub(crate) root: Option<PathBuf>,
+    /// The temporary folder with the inputs, if they were copied from a git revision.
+    pub(crate) revision: Option<PathBuf>,
     /// The `contract.toml` that the options come from.
     pub(crate) project: Option<Project>,
 }

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::{Diagnostic, Span, codes};
+use counterpart_diagnostic::{Diagnostic, FileText, Span, codes};
 
 use super::directory::{ROOT_FILE, entries, published_folder, root_document, version_of};
 use super::snapshot::Snapshot;
@@ -124,11 +124,12 @@ fn draft_document(document: &Path, product: &mut Product) -> io::Result<Option<D
         .into_iter()
         .find(|entry| version_of(entry) == version && !of_protos.contains(entry));
     let (content, name) = match product.documents.as_slice() {
-        [single] => {
+        // A published directory can have files that are not part of the contract.
+        [single] if !existing.as_ref().is_some_and(|entry| entry.is_dir()) => {
             let extension = single
                 .extension()
                 .map_or_else(|| "yaml".into(), |extension| extension.to_string_lossy());
-            (Content::File(std::fs::read_to_string(single)?), format!("{version}.{extension}"))
+            (Content::File(FileText::read(single)?), format!("{version}.{extension}"))
         }
         several => {
             let mut files = write::with_relative_paths(several)?;
@@ -185,13 +186,13 @@ impl Draft {
         Ok(match &self.content {
             Content::File(text) => {
                 published.is_file()
-                    && std::fs::read_to_string(published)?.replace("\r\n", "\n")
+                    && FileText::read(published)?.replace("\r\n", "\n")
                         == text.replace("\r\n", "\n")
             }
             Content::Directory(snapshot) => published.is_dir() && snapshot.equals(published)?,
             Content::Split { snapshot, root, document } => match root_document(published, document)
             {
-                Some(found) => snapshot.equals_around(published, [root, &found])?,
+                Some(found) => snapshot.equals_around([root, &found]),
                 None => false,
             },
         })

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, FileText, codes};
 use counterpart_document::load::normalize;
 use counterpart_proto::Role;
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ impl Manifest {
         let path = version.join(MANIFEST);
         let fault =
             |error: &dyn std::fmt::Display| format!("failed to read `{}`: {error}", path.display());
-        let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;
+        let text = FileText::read(&path).map_err(|error| fault(&error))?;
         let Self { entries, declarations } =
             toml::from_str(&text).map_err(|error| fault(&error.message()))?;
         if entries.is_empty() {
@@ -102,39 +102,35 @@ impl Snapshot {
     }
 
     pub(crate) fn equals(&self, folder: &Path) -> io::Result<bool> {
-        self.matches(folder, |path| folder.join(path))
+        let is_known = |path: &PathBuf| {
+            let name = crate::write::path_below(path, folder);
+            self.0.contains_key(&name) || name == ROOT_FILE
+        };
+        Ok(self.is_at(|path| folder.join(path))
+            && crate::write::files_below(folder)?.iter().all(is_known))
     }
 
     /// Like [`equals`](Self::equals), but finds each file by its path from the root document, since
     /// the directories above that depend on the checkout and on the release that published it.
-    /// `own` is the root's path in this snapshot, and `published` is the root in `folder`.
-    pub(crate) fn equals_around(
-        &self,
-        folder: &Path,
-        [own, published]: [&Path; 2],
-    ) -> io::Result<bool> {
-        self.matches(folder, |path| {
-            let shared = own.iter().zip(path).take_while(|(one, other)| one == other).count();
-            let up = own.iter().skip(shared).map(|_| "..".as_ref());
-            published.iter().chain(up).chain(path.iter().skip(shared)).collect()
-        })
+    /// `own` is the root's path in this snapshot, and `published` is the published root.
+    ///
+    /// Other published files don't count, since the same documents have the same references.
+    pub(crate) fn equals_around(&self, [own, published]: [&Path; 2]) -> bool {
+        self.is_at(|path| published.join(pathdiff::diff_paths(path, own).unwrap_or_default()))
     }
 
-    /// Returns true if `folder` has each file where `locate` says, and no other. Line ends do not
-    /// count, because a checkout can change them.
-    fn matches(&self, folder: &Path, locate: impl Fn(&Path) -> PathBuf) -> io::Result<bool> {
-        let files = self.0.iter().filter(|(path, _)| *path != ROOT_FILE);
-        let files: BTreeMap<PathBuf, &Vec<u8>> =
-            files.map(|(path, bytes)| (normalize(&locate(path.as_ref())), bytes)).collect();
-
-        let lines =
-            |bytes: &[u8]| bytes.iter().copied().filter(|byte| *byte != b'\r').collect::<Vec<u8>>();
-        let is_same = |(path, bytes): (&PathBuf, &&Vec<u8>)| {
-            fs::read(path).is_ok_and(|present| lines(&present) == lines(bytes))
+    /// Returns true if each file is where `locate` says. Line ends and byte order marks do not
+    /// count, because a checkout or an editor can change them.
+    fn is_at(&self, locate: impl Fn(&Path) -> PathBuf) -> bool {
+        let lines = |bytes: &[u8]| {
+            let file = FileText::decode(bytes);
+            let mut content = if file.is_valid { file.text.into_bytes() } else { bytes.to_vec() };
+            content.retain(|byte| *byte != b'\r');
+            content
         };
-        let is_known = |path: &PathBuf| {
-            files.contains_key(&normalize(path)) || *path == folder.join(ROOT_FILE)
-        };
-        Ok(files.iter().all(is_same) && crate::write::files_below(folder)?.iter().all(is_known))
+        self.0.iter().filter(|(path, _)| *path != ROOT_FILE).all(|(path, bytes)| {
+            let present = fs::read(normalize(&locate(path.as_ref())));
+            present.is_ok_and(|present| lines(&present) == lines(bytes))
+        })
     }
 }

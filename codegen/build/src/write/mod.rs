@@ -10,6 +10,7 @@ use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
+use counterpart_diagnostic::FileText;
 use counterpart_document::load::normalize;
 pub use counterpart_emit::File;
 
@@ -271,10 +272,7 @@ pub fn with_relative_paths(paths: &[PathBuf]) -> io::Result<Vec<File>> {
         parents.into_iter().find(|folder| absolute.iter().all(|path| path.starts_with(folder)));
     let common = common.unwrap_or(Path::new(""));
     let names = absolute.iter().map(|path| path_below(path, common));
-    names
-        .zip(paths)
-        .map(|(path, file)| Ok(File { path, text: fs::read_to_string(file)? }))
-        .collect()
+    names.zip(paths).map(|(path, file)| Ok(File { path, text: FileText::read(file)? })).collect()
 }
 
 /// With `/` between folders.

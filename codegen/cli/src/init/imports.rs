@@ -7,7 +7,7 @@ use counterpart_build::{ContractFile, Generation, Include, Role};
 
 use crate::changes::Changes;
 use crate::project::{normalized, shared_root};
-use crate::repository::ignored_paths;
+use crate::repository::is_ignored;
 use crate::target::Target;
 
 /// Replaces each include directory that isn't part of the project with `imports/`, and copies the
@@ -84,8 +84,9 @@ pub(super) fn vendor(
 fn is_in_clone(path: &Path, root: &Path) -> bool {
     let real = path.canonicalize().unwrap_or_default();
     let mut below_root = real.ancestors().take_while(|above| *above != root);
-    let is_ignored = || ignored_paths(root, &[&real]).is_ok_and(|ignored| !ignored.is_empty());
-    real.starts_with(root) && !below_root.any(|above| above.join(".git").is_dir()) && !is_ignored()
+    real.starts_with(root)
+        && !below_root.any(|above| above.join(".git").is_dir())
+        && !is_ignored(root, &real)
 }
 
 /// Returns true if the directory contains an input or is inside one. It then determines which files

@@ -9,7 +9,7 @@ use std::io;
 use std::path::{Component, Path, PathBuf};
 
 use counterpart_build::{Build, Diagnostics, Include, Language, Sources, config};
-use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace, normalize};
+use counterpart_document::load::{Disk, Files, MAX_BYTES, Public, Workspace, normalize};
 
 use tempfile::TempDir;
 
@@ -230,7 +230,7 @@ impl Export {
         Workspace::load_with_overlays(
             document,
             overlays,
-            &read,
+            &Public { files: read, directory: Some(self.folder.path()) },
             &mut Sources::default(),
             &mut Diagnostics::default(),
         );

@@ -237,8 +237,12 @@ impl Source {
             Some(owner) => Contract::of_owner(location.inputs, owner),
             None => Contract::new(location.inputs, &Config::default(), Path::new("")),
         };
-        let files = files
-            .ok_or("specify a document, or run this in a project created by `counterpart init`")?;
+        let files = files.ok_or_else(|| match &owner {
+            Some(owner) => counterpart_build::config::missing_document(&owner.folder),
+            None => {
+                "specify a document, or run this in a project created by `counterpart init`".into()
+            }
+        })?;
         Ok(Self {
             path: files.first.clone(),
             files,
@@ -319,7 +323,11 @@ impl Source {
         let Some(copy) = &self.copy else { return files.build() };
         // The shared schemas of the working tree do not belong to a copy.
         let build = Contract { extern_schemas: Vec::new(), ..files.clone() }.build();
-        if self.download.is_some() { build.confined_to(copy.folder.path()) } else { build }
+        if self.download.is_some() {
+            build.confined_to(copy.folder.path())
+        } else {
+            build.in_revision(copy.folder.path())
+        }
     }
 }
 

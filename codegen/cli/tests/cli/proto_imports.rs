@@ -58,6 +58,21 @@ fn init_copies_the_imports_that_a_clone_would_lack() {
 }
 
 #[test]
+fn an_ignored_include_is_recognized_by_its_literal_name() {
+    for literal in ["0", "1"] {
+        let root = repository("imports-literal", "keys[1]");
+        write_if_changed(&root.join(".gitignore"), "/keys[[]1]\n");
+        write_if_changed(&root.join("keys1"), "");
+        crate::diff::revisions::git(&root, "add keys1");
+
+        let mut init = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+        init.args(["init", "shop.proto", "-I", "keys[1]"]).env("GIT_LITERAL_PATHSPECS", literal);
+        assert!(init.current_dir(&root).output().unwrap().status.success());
+        assert_eq!(read(&root, "imports/google/api/annotations.proto"), ANNOTATIONS);
+    }
+}
+
+#[test]
 fn init_warns_about_an_include_that_it_cannot_replace() {
     for (library, other_file) in
         [("..", "unrelated"), ("../googleapis", "imports/google/api/annotations.proto")]

@@ -83,8 +83,7 @@ fn a_mention_is_not_a_definition() {
 
 #[test]
 fn invalid_input_is_an_error_with_its_place() {
-    let utf16 =
-        [0xFEFF].into_iter().chain(GREETINGS.encode_utf16()).flat_map(u16::to_le_bytes).collect();
+    let latin1 = [GREETINGS.as_bytes(), b"# caf\xE9"].concat();
     let edits = [
         ("k8s.io/v1", "k8s.io/v1beta1"),
         ("kind: CustomResourceDefinition", "kind: Deployment"),
@@ -101,7 +100,7 @@ fn invalid_input_is_an_error_with_its_place() {
     let twice = format!("{GREETINGS}---\n{}", edited("maxLength: 100", "maxLength: 99"));
     let mut found = Vec::new();
     for content in
-        texts.chain([twice, KUSTOMIZATION.to_owned()]).map(String::into_bytes).chain([utf16])
+        texts.chain([twice, KUSTOMIZATION.to_owned()]).map(String::into_bytes).chain([latin1])
     {
         let output = of_folder(&[("crd.yaml", &content)]);
         assert_eq!(output.paths(), [""; 0]);

@@ -62,8 +62,8 @@ crate::code::codes! {
     /// This error is also reported if `counterpart.toml` has a syntax error, an unknown key or an
     /// invalid value.
     FILE = "CP0010" "file cannot be read";
-    /// The file isn't valid UTF-8. It was probably saved as UTF-16, or in an 8-bit encoding such as
-    /// Latin-1.
+    /// The file is neither UTF-8 nor UTF-16 with a byte order mark. It was probably saved in an
+    /// 8-bit encoding such as Latin-1.
     ///
     /// Save the file as UTF-8.
     ENCODING = "CP0011" "file is not encoded as UTF-8";
@@ -248,7 +248,7 @@ crate::code::codes! {
     /// and entries with non-string keys are dropped. Give the other tool the original file, and
     /// accept this warning.
     YAML_IN_EXTENSION = "CP0038" "an extension has YAML that JSON cannot express";
-    /// A file passed to `--overlay` must be an OpenAPI Overlay 1.0 or 1.1 document. Each action
+    /// A file passed to `--overlay` must be an OpenAPI Overlay 1.0 to 1.2 document. Each action
     /// needs a `target`, plus one of `update`, `copy` or `remove: true`.
     ///
     /// ```yaml
@@ -259,6 +259,9 @@ crate::code::codes! {
     /// ```
     ///
     /// Targets use JSONPath (RFC 9535), but slices and functions aren't supported.
+    ///
+    /// An `update` or `copy` can't replace an object or array with another kind of value, and its
+    /// targets must all be of one kind. To replace such a value, `remove` it in an earlier action.
     OVERLAY = "CP0040" "invalid overlay";
     /// An action's `target` doesn't match anything, so the action has no effect. The path may be
     /// misspelled, or the document may have changed. Overlays apply to the root document, and don't
@@ -273,10 +276,12 @@ crate::code::codes! {
     /// ```yaml
     /// { target: $.info, update: { description: All about pets. } }
     /// ```
+    ///
+    /// For servers and SDKs, this is an error unless `accept` lists the code. It's only a warning if
+    /// the names exist, and a wildcard or filter after them matches nothing.
     OVERLAY_TARGET = "CP0041" "overlay target matches nothing";
     /// A JSONPath filter compares a query that can select several values, which RFC 9535 doesn't
-    /// allow. Only the first value is compared, so this action misses an operation that has the
-    /// tags `[jobs, admin]`:
+    /// allow:
     ///
     /// ```yaml
     /// { target: "$.paths.*[?@.tags[*] == 'admin']", remove: true }
@@ -289,18 +294,18 @@ crate::code::codes! {
     /// ```
     ///
     /// If you do mean the first value, write `@.tags[0]`.
-    OVERLAY_COMPARISON = "CP0042" "overlay compares only the first of several values";
-    /// An action's `target` lists several paths, and the document doesn't have one of them. The
-    /// action still applies to the others. If the path was renamed, its operations have lost the
-    /// action's changes, such as this 404:
+    OVERLAY_COMPARISON = "CP0042" "overlay compares several values at once";
+    /// An action's `target` lists several names, and the document doesn't have one of them. If a
+    /// path was renamed, its operations have lost the action's changes, such as this 404:
     ///
     /// ```yaml
     /// target: "$.paths['/lids/{id}','/pots/{id}'].get"
     /// update: { responses: { '404': { description: Not found. } } }
     /// ```
     ///
-    /// Update the path in the target, or remove it from the list.
-    OVERLAY_PATH = "CP0043" "overlay target names a missing path";
+    /// Update the name in the target, or remove it from the list. For servers and SDKs, this is an
+    /// error unless `accept` lists the code.
+    OVERLAY_PATH = "CP0043" "overlay target has a missing name";
     /// Overlays only change the root document. This action's `target` also describes values in
     /// another file, which stay as they are.
     ///
@@ -309,7 +314,8 @@ crate::code::codes! {
     /// remove: true
     /// ```
     ///
-    /// Make the same edit in that file, or bundle the contract into one file first.
+    /// Make the same edit in that file, or bundle the contract into one file first. For servers and
+    /// SDKs, this is an error unless `accept` lists the code.
     OVERLAY_OTHER_FILE = "CP0044" "overlay target also matches in another file";
     /// A `description` can refer to a Markdown file, but this file is missing or isn't UTF-8. The
     /// description is left empty.
@@ -320,16 +326,20 @@ crate::code::codes! {
     ///
     /// Correct the path, which is relative to the file that contains the reference.
     DESCRIPTION_FILE = "CP0045" "description file cannot be read";
-    /// A name in the reference's path starts with a dot, and the file isn't a document. It could
-    /// contain secrets, so it's treated as missing.
+    /// A referenced file only joins the contract if it's Markdown for a `description`, or if some
+    /// reference finds an OpenAPI definition in it. Any other file could contain secrets, so it's
+    /// never bundled or copied.
     ///
     /// ```yaml
-    /// description: { $ref: .env }
+    /// description: { $ref: prod.env }
     /// ```
     ///
-    /// A document has a JSON, YAML or Markdown extension, or contains a JSON or YAML object. Remove
-    /// the reference, or move the file.
-    HIDDEN_FILE = "CP0046" "reference to a hidden file";
+    /// A definition is an object in which most keys are those that OpenAPI defines for the
+    /// reference's position, or a map or list of such objects. Extensions aren't counted. This is an
+    /// error where a definition is needed, as for a schema.
+    ///
+    /// Move a description to a Markdown file, and an example into the document.
+    HIDDEN_FILE = "CP0046" "referenced file has no definition";
     /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
     /// - `tsv`

@@ -41,7 +41,7 @@ pub(super) fn inline(workspace: &mut Workspace, sources: &Sources) {
         let Some((document, diagnostics)) = workspace.edit(node.source) else { continue };
         let text = text.map_err(|remark| diagnostics.push(remark)).unwrap_or_default();
         // Generated code mustn't depend on the editor or the checkout.
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let text = text.replace("\r\n", "\n").replace('\r', "\n");
         if document.replace_reference(node.node, &Value::string(text)).is_err() {
             return;
         }

@@ -9,6 +9,34 @@ use std::path::{Path, PathBuf};
 pub trait Files {
     /// Reads a file. Returns an error of kind `FileTooLarge` if it has more than `limit` bytes.
     fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>>;
+
+    /// Resolves symbolic links, which could give a private file a harmless name.
+    fn real_path(&self, path: &Path) -> PathBuf {
+        path.canonicalize().unwrap_or_else(|_| path.to_owned())
+    }
+
+    /// Returns true for a file that belongs to the contract whatever it contains, because it has
+    /// already been committed or published.
+    fn is_public(&self, _path: &Path) -> bool {
+        false
+    }
+}
+
+/// Marks the files below a directory as [public](Files::is_public).
+#[derive(Debug)]
+pub struct Public<'d, F> {
+    pub files: F,
+    pub directory: Option<&'d Path>,
+}
+
+impl<F: Files> Files for Public<'_, F> {
+    fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>> {
+        self.files.read(path, limit)
+    }
+
+    fn is_public(&self, path: &Path) -> bool {
+        self.directory.is_some_and(|top| self.real_path(path).starts_with(self.real_path(top)))
+    }
 }
 
 #[derive(Debug, Default, Clone, Copy)]

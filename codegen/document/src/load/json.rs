@@ -26,7 +26,6 @@ pub(super) fn scan(
     findings: &mut Findings,
 ) -> Result<(), Fault> {
     let mut scanner = Scanner { bytes: text.as_bytes(), text, at: 0, builder, findings };
-    scanner.skip_byte_order_mark();
     scanner.document()?;
     scanner.skip_space();
     match scanner.peek() {
@@ -57,22 +56,6 @@ impl Scanner<'_> {
     fn skip_space(&mut self) {
         while let Some(b' ' | b'\n' | b'\r' | b'\t') = self.peek() {
             self.at += 1;
-        }
-    }
-
-    /// RFC 8259 does not allow a byte order mark, but permits readers to ignore it.
-    fn skip_byte_order_mark(&mut self) {
-        const MARK: &str = "\u{feff}";
-        if self.text.starts_with(MARK) {
-            self.at = MARK.len();
-            self.findings.push(
-                Diagnostic::warning(
-                    codes::load::BYTE_ORDER_MARK,
-                    "the document begins with a byte order mark",
-                )
-                .at(self.findings.span(0, MARK.len()), "not allowed in JSON")
-                .help("save the file as UTF-8 without a byte order mark"),
-            );
         }
     }
 

@@ -1,7 +1,8 @@
 //! Reading JSON and YAML documents.
 //!
 //! `workspace.rs` finds a document's files, by the references that `reference.rs` recognizes.
-//! Every command uses it, as do URL downloads and copies from git revisions.
+//! Every command uses it, as do URL downloads and copies from git revisions. `membership.rs`
+//! then drops the files that may be private, by the shapes in `definition.rs`.
 //!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};
@@ -18,13 +19,14 @@
 //! ```
 
 mod builder;
+mod definition;
 mod descriptions;
 mod document;
 mod edit;
 mod files;
 mod findings;
-mod hidden;
 mod json;
+mod membership;
 mod names;
 mod node;
 mod overlay;
@@ -39,9 +41,7 @@ mod workspace;
 mod yaml;
 
 pub use document::{Document, Identity, NodeId};
-pub use files::{Disk, Files};
-#[doc(hidden)]
-pub use hidden::has_document_extension;
+pub use files::{Disk, Files, Public};
 pub use node::{Items, Kind, Member, Members, Node};
 #[doc(hidden)]
 pub use reference::{normalize, with_base};
@@ -84,9 +84,7 @@ impl Format {
             Some("json") if begins_like_yaml(text) => Self::Yaml,
             Some("json") => Self::Json,
             Some("yaml" | "yml") => Self::Yaml,
-            _ if text.trim_start_matches('\u{feff}').trim_start().starts_with(['{', '[']) => {
-                Self::Json
-            }
+            _ if text.trim_start().starts_with(['{', '[']) => Self::Json,
             _ => Self::Yaml,
         }
     }
@@ -95,7 +93,7 @@ impl Format {
 /// Returns true if a text begins with a comment, a marker of YAML, or a name without quotes and a
 /// colon.
 fn begins_like_yaml(text: &str) -> bool {
-    let line = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
+    let line = text.trim_start().lines().next().unwrap_or_default();
     let is_name = |name: &str| {
         !name.is_empty()
             && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '$'))
@@ -108,7 +106,7 @@ fn begins_like_yaml(text: &str) -> bool {
 
 /// The error for a web page or XML, which a failed download leaves in place of a document.
 fn markup(id: SourceId, text: &str) -> Option<Diagnostic> {
-    let rest = text.trim_start_matches('\u{feff}').trim_start();
+    let rest = text.trim_start();
     let tag = rest.strip_prefix('<').filter(|tag| {
         tag.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '!' | '?'))
     })?;
@@ -141,7 +139,7 @@ fn with_invisible_cause(mut fault: Diagnostic, text: &str) -> Diagnostic {
         return fault.unless_invisible(text.get(cause..).unwrap_or_default());
     }
     let start = text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);
-    let line = text.get(start..).unwrap_or_default().trim_start_matches('\u{feff}');
+    let line = text.get(start..).unwrap_or_default();
     // Such characters are ordinary content in strings, so only the indentation and the place of the
     // error count.
     let indentation: String =

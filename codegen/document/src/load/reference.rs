@@ -4,7 +4,7 @@ use super::node::Node;
 use super::{Document, Format, parse};
 use counterpart_diagnostic::{Diagnostics, Sources};
 use std::collections::BTreeSet;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 /// The part before `#`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -97,7 +97,7 @@ fn names_host(path: &str) -> bool {
 }
 
 /// Percent-decodes the path in a reference. If the encoding is invalid, `%` stands for itself.
-pub(super) fn decoded_path(file: &str) -> String {
+fn decoded_path(file: &str) -> String {
     percent_decode(file).unwrap_or_else(|| file.to_owned())
 }
 
@@ -107,23 +107,11 @@ pub(crate) fn join(referrer: &Path, file: &str) -> PathBuf {
     normalize(&folder.join(decoded_path(file)))
 }
 
-/// Removes `.` and `..` from a path, as far as possible without the file system.
+/// Removes `.` and `..` from a path, as far as possible without the file system. The current
+/// directory becomes the empty path, so that joining a name to it adds no `./`.
 pub fn normalize(path: &Path) -> PathBuf {
-    let mut normal = PathBuf::new();
-    for component in path.components() {
-        match component {
-            Component::CurDir => {}
-            Component::ParentDir => match normal.components().next_back() {
-                Some(Component::Normal(_)) => {
-                    normal.pop();
-                }
-                Some(Component::RootDir) => {}
-                _ => normal.push(component),
-            },
-            _ => normal.push(component),
-        }
-    }
-    normal
+    let clean = path_clean::clean(path);
+    if clean == Path::new(".") { PathBuf::new() } else { clean }
 }
 
 /// Decodes `%XX`. Returns `None` if the encoding is invalid or the result is not UTF-8.

@@ -12,6 +12,7 @@ pub fn yaml_documents(text: &str) -> Vec<Range<usize>> {
     let mut at = 0;
     let mut has_content = false;
     for whole in text.split_inclusive('\n') {
+        // Each document can have its own byte order mark, as after `cat`.
         let line = whole.trim_start_matches('\u{feff}');
         let after = |marker| {
             line.strip_prefix(marker)

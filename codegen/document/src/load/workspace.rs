@@ -3,12 +3,12 @@
 use super::document::Document;
 use super::files::Files;
 use super::node::Node;
-use super::reference::{Base, Reference, decoded_path, is_reference, join, normalize};
+use super::reference::{Base, Reference, is_reference, join, normalize};
 use super::sections;
 use super::swagger::{self, Targets};
-use super::{Format, MAX_NODES, descriptions, hidden, overlay, parse};
+use super::{Format, MAX_NODES, descriptions, membership, overlay, parse};
 use counterpart_diagnostic::{
-    Code, Diagnostic, Diagnostics, SourceId, Sources, Span, codes, is_hidden_path,
+    Code, Diagnostic, Diagnostics, ErrorFor, FileText, SourceId, Sources, Span, codes,
 };
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::io::{self, ErrorKind};
@@ -46,6 +46,8 @@ struct Loaded {
     source: SourceId,
     document: Option<Document>,
     diagnostics: Diagnostics,
+    /// False if the file doesn't belong to the contract.
+    is_member: bool,
 }
 
 /// The result of reading a file.
@@ -134,14 +136,16 @@ impl Workspace {
             },
             applied: Vec::new(),
             queue: VecDeque::new(),
-            hidden: BTreeMap::new(),
-            refused: BTreeMap::new(),
             bytes_left: MAX_BYTES,
             nodes_left: MAX_NODES,
         };
-        loader.request(Request { path: normalize(path), hidden_at: None });
+        loader.request(normalize(path));
         loader.run();
-        let Loader { mut workspace, applied, sources, refused, .. } = loader;
+        let Loader { mut workspace, applied, sources, .. } = loader;
+        let mut refusals = Diagnostics::default();
+        if workspace.files.len() > 1 {
+            workspace.keep_members(files, &mut refusals);
+        }
         descriptions::inline(&mut workspace, sources);
         if let Some(Entry::Failed(failure)) = workspace.by_path.get(&normalize(path)) {
             diagnostics.push(failure.diagnostic(None));
@@ -152,11 +156,27 @@ impl Workspace {
         for overlay in applied.iter().filter(|_| root.document.is_some() && workspace.is_split()) {
             overlay::other_files::report(overlay.root(), &workspace, &mut found);
         }
-        for (path, reference) in refused {
-            found.push(hidden::warning(&path, reference));
-        }
+        found.extend(refusals);
         diagnostics.extend(found);
         root.document.is_some().then_some(workspace)
+    }
+
+    /// Forgets the content of the files that don't belong to the contract.
+    fn keep_members(&mut self, files: &dyn Files, diagnostics: &mut Diagnostics) {
+        let members = membership::members(self, files, diagnostics);
+        for file in self.files.iter_mut().filter(|file| !members.contains(&file.source)) {
+            file.is_member = false;
+            // A syntax error in JSON or YAML is still worth reporting.
+            if file.document.take().is_some() || !is_json_or_yaml(&files.real_path(&file.path)) {
+                let failure = Failure {
+                    code: codes::load::HIDDEN_FILE,
+                    message: membership::refusal(&file.path),
+                    help: membership::HELP,
+                    place: None,
+                };
+                self.by_path.insert(file.path.clone(), Entry::Failed(failure));
+            }
+        }
     }
 
     /// The root of the first document.
@@ -172,7 +192,7 @@ impl Workspace {
     /// The paths of all files, beginning with the root document. Build scripts watch them for
     /// changes.
     pub fn files(&self) -> impl Iterator<Item = &Path> {
-        self.files.iter().map(|file| file.path.as_path())
+        self.files.iter().filter(|file| file.is_member).map(|file| file.path.as_path())
     }
 
     /// All valid documents, beginning with the root document.
@@ -255,7 +275,10 @@ impl Failure {
             Some(_) => Diagnostic::skipped(self.code, self.message.clone()),
             None => Diagnostic::error(self.code, self.message.clone()),
         };
-        let found = found.help(help);
+        let mut found = found.help(help);
+        if self.code == codes::load::HIDDEN_FILE {
+            found = found.error_for(ErrorFor::Everyone);
+        }
         let found =
             asked.into_iter().fold(found, |found, asked| found.at(asked, "referenced here"));
         self.place.into_iter().fold(found, |found, place| found.at(place, "first invalid byte"))
@@ -271,35 +294,16 @@ struct Loader<'a> {
     sources: &'a mut Sources,
     workspace: Workspace,
     queue: VecDeque<PathBuf>,
-    /// The queued files that only hidden paths lead to, each with the first such reference.
-    hidden: BTreeMap<PathBuf, Span>,
-    /// The same for the files that have turned out not to be documents.
-    refused: BTreeMap<PathBuf, Span>,
     bytes_left: u64,
     nodes_left: usize,
 }
 
-/// A file to read.
-struct Request {
-    path: PathBuf,
-    /// The position of the reference, if the path that it spells out is hidden.
-    hidden_at: Option<Span>,
-}
-
 impl Loader<'_> {
     /// Adds a file to the queue, unless it is already there.
-    fn request(&mut self, Request { path, hidden_at }: Request) {
-        // In a hidden directory, `a.py` and `../.api/a.py` are the same file, in either order.
-        if hidden_at.is_none() {
-            self.hidden.remove(&path);
-            if self.refused.remove(&path).is_some() {
-                self.workspace.by_path.remove(&path);
-            }
-        }
+    fn request(&mut self, path: PathBuf) {
         if self.workspace.by_path.contains_key(&path) {
             return;
         }
-        self.hidden.extend(hidden_at.map(|reference| (path.clone(), reference)));
 
         let many = self.workspace.by_path.len() >= MAX_FILES;
         let entry = if many {
@@ -323,7 +327,7 @@ impl Loader<'_> {
                     let wanted =
                         file.document.as_ref().map(|document| named_files(document, &path));
                     self.workspace.files.push(file);
-                    wanted.into_iter().flatten().for_each(|request| self.request(request));
+                    wanted.into_iter().flatten().for_each(|path| self.request(path));
                     Entry::Read(self.workspace.files.len() - 1)
                 }
                 Err(failure) => Entry::Failed(failure),
@@ -335,21 +339,14 @@ impl Loader<'_> {
     fn read(&mut self, path: &Path) -> Result<Loaded, Failure> {
         let name = path.display().to_string();
         let bytes = read_bytes(path, self.files, &mut self.bytes_left)?;
-        if let Some(reference) = self.hidden.remove(path)
-            && !hidden::is_document(path, &bytes)
-        {
-            self.refused.insert(path.to_owned(), reference);
-            return Err(Failure {
-                code: codes::load::FILE,
-                message: format!("hidden file `{name}` is treated as missing"),
-                help: hidden::HELP,
-                place: None,
-            });
-        }
-
-        let id = add_source(path, bytes, self.sources)?;
-        let source = self.sources.get(id);
         let mut diagnostics = Diagnostics::default();
+        let id = add_source(path, &bytes, self.sources, &mut diagnostics).map_err(|failure| {
+            // An excerpt could reveal a private file.
+            let is_quoted =
+                self.workspace.files.is_empty() || is_json_or_yaml(&self.files.real_path(path));
+            Failure { place: failure.place.filter(|_| is_quoted), ..failure }
+        })?;
+        let source = self.sources.get(id);
         let mut document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
         // The root document is read first.
         for overlay in std::mem::take(&mut self.overlays) {
@@ -366,7 +363,7 @@ impl Loader<'_> {
             place: None,
         })?;
         self.workspace.by_source.insert(id, self.workspace.files.len());
-        Ok(Loaded { path: path.to_owned(), source: id, document, diagnostics })
+        Ok(Loaded { path: path.to_owned(), source: id, document, diagnostics, is_member: true })
     }
 
     fn overlaid(
@@ -403,7 +400,7 @@ pub fn read_source(
 ) -> Option<SourceId> {
     let mut bytes_left = MAX_BYTES;
     read_bytes(path, files, &mut bytes_left)
-        .and_then(|bytes| add_source(path, bytes, sources))
+        .and_then(|bytes| add_source(path, &bytes, sources, diagnostics))
         .map_err(|failure| diagnostics.push(failure.diagnostic(None)))
         .ok()
 }
@@ -415,33 +412,54 @@ fn read_bytes(path: &Path, files: &dyn Files, bytes_left: &mut u64) -> Result<Ve
     Ok(bytes)
 }
 
-fn add_source(path: &Path, bytes: Vec<u8>, sources: &mut Sources) -> Result<SourceId, Failure> {
+fn add_source(
+    path: &Path,
+    bytes: &[u8],
+    sources: &mut Sources,
+    diagnostics: &mut Diagnostics,
+) -> Result<SourceId, Failure> {
     let name = path.display().to_string();
-    let text = String::from_utf8(bytes).map_err(|error| {
-        let valid = error.utf8_error().valid_up_to();
-        let utf16 = error.as_bytes().starts_with(&[0xFF, 0xFE])
-            || error.as_bytes().starts_with(&[0xFE, 0xFF]);
-        let id = sources.add(name.clone(), String::from_utf8_lossy(error.as_bytes()));
-        not_utf8(&name, Span::at(id, valid), utf16)
-    })?;
-    Ok(sources.add(name, text))
+    let file = FileText::decode(bytes);
+    let invalid = file.invalid_offsets().next();
+    let is_marked_json =
+        bytes.starts_with("\u{feff}".as_bytes()) && Format::of(&name, &file.text) == Format::Json;
+    let id = sources.add(name.clone(), file.text);
+
+    if let Some(offset) = invalid {
+        return Err(Failure {
+            code: codes::load::ENCODING,
+            message: format!("`{name}` is not encoded as UTF-8"),
+            help: "save the file as UTF-8",
+            place: Some(Span::at(id, offset)),
+        });
+    }
+    if is_marked_json {
+        let message = "the document begins with a byte order mark";
+        diagnostics.push(
+            Diagnostic::warning(codes::load::BYTE_ORDER_MARK, message)
+                .at(Span::at(id, 0), "not allowed in JSON")
+                .help("save the file as UTF-8 without a byte order mark"),
+        );
+    }
+    Ok(id)
+}
+
+fn is_json_or_yaml(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    ["json", "yaml", "yml"].iter().any(|known| extension.eq_ignore_ascii_case(known))
 }
 
 /// All files that the document refers to. Text in examples that looks like a reference is included.
-fn named_files(document: &Document, path: &Path) -> Vec<Request> {
+fn named_files(document: &Document, path: &Path) -> Vec<PathBuf> {
     let references = document.nodes().filter(|node| is_reference(*node));
-    let mut files: Vec<(&str, Span)> = references
+    let mut files: Vec<&str> = references
         .filter_map(|node| match Reference::parse(node.as_str()?).base {
-            Base::File(file) => Some((file, node.span())),
+            Base::File(file) => Some(file),
             Base::Same | Base::Remote(_) => None,
         })
         .collect();
-    files.dedup_by_key(|(file, _)| *file);
-    let request = |(file, reference)| Request {
-        path: join(path, file),
-        hidden_at: is_hidden_path(&decoded_path(file)).then_some(reference),
-    };
-    files.into_iter().map(request).collect()
+    files.dedup();
+    files.into_iter().map(|file| join(path, file)).collect()
 }
 
 fn unreadable(name: &str, error: &io::Error) -> Failure {
@@ -471,15 +489,4 @@ fn unreadable(name: &str, error: &io::Error) -> Failure {
         ),
     };
     Failure { code, message, help, place: None }
-}
-
-fn not_utf8(name: &str, place: Span, utf16: bool) -> Failure {
-    let found = if utf16 { "is encoded as UTF-16, not UTF-8" } else { "is not encoded as UTF-8" };
-    let message = format!("`{name}` {found}");
-    Failure {
-        code: codes::load::ENCODING,
-        message,
-        help: "save the file as UTF-8",
-        place: Some(place),
-    }
 }

@@ -24,7 +24,7 @@ fn load(files: &dyn Files) -> (usize, Vec<&'static str>) {
 fn files_on_disk() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("load-files");
     std::fs::create_dir_all(folder.join("inner")).unwrap();
-    std::fs::write(folder.join("a.yaml"), "openapi: 3.1.0\nA: { $ref: inner/b.yaml }\n").unwrap();
+    std::fs::write(folder.join("a.yaml"), "A: { $ref: inner/b.yaml }\n").unwrap();
     std::fs::write(folder.join("inner/b.yaml"), "type: object\n").unwrap();
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
@@ -56,7 +56,7 @@ fn number_of_files_is_limited() {
     let endless = |path: &Path| {
         let number: usize =
             path.file_stem().and_then(|stem| stem.to_str()?.parse().ok()).unwrap_or_default();
-        Ok(format!("openapi: 3.1.0\nnext: {{ $ref: '{}.yaml' }}\n", number + 1).into_bytes())
+        Ok(format!("items: {{ $ref: '{}.yaml' }}\n", number + 1).into_bytes())
     };
     let (count, codes) = load(&endless);
     assert_eq!((count, codes.len()), (MAX_FILES, 0));

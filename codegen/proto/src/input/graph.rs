@@ -287,7 +287,7 @@ impl<'a> Graph<'a> {
 impl Node {
     fn read(path: &Path, name: &str, origin: Origin, has_implied_root: bool) -> Self {
         let content = read(path);
-        let document = Document::of_content(name, path.display().to_string(), &content);
+        let document = Document::of_content(name, path, path.display().to_string(), &content);
         let path = path.to_owned();
         let name = name.to_owned();
         Self { path, name, content, document, origin, has_implied_root, imported_as: Vec::new() }
@@ -296,7 +296,8 @@ impl Node {
     /// Parses the file again, since the name is a part of its descriptor.
     fn rename(&mut self, name: String) {
         if name != self.name {
-            self.document = Document::of_content(&name, self.document.shown.clone(), &self.content);
+            let shown = self.document.shown.clone();
+            self.document = Document::of_content(&name, &self.path, shown, &self.content);
             self.name = name;
         }
     }

@@ -262,7 +262,6 @@ fn a_file_reads_the_same_however_it_was_saved() {
         COMMENTED.replace('\n', "\r").into_bytes(),
         utf16(&windows, u16::to_le_bytes),
         utf16(&windows, u16::to_be_bytes),
-        utf16(COMMENTED, u16::to_le_bytes),
         windows.into_bytes(),
     ];
     let loaded = variants.map(|bytes: Vec<u8>| {

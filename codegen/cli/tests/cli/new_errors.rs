@@ -1,0 +1,248 @@
+//! Mistakes that stop a server from being generated, and that never stop an old version from being
+//! read.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use counterpart_test_support::drift::write_if_changed;
+
+use crate::command::folder;
+use crate::diff::revisions::{commit, git};
+use crate::init::{files, read};
+use crate::workspace::run;
+
+const SERVER: &str = "generate openapi.yaml --output server";
+const CLIENT: &str = "generate openapi.yaml --output client --only client";
+const SDK: &str = "generate openapi.yaml --output sdk --sdk";
+
+const DONE: &str = "responses: { '204': { description: Done. } }";
+
+fn project(name: &str, document: &str) -> PathBuf {
+    let root = folder(&format!("new-errors-{name}"));
+    let info = "info: { title: Jars, version: 1.0.0 }";
+    write_if_changed(
+        &root.join("openapi.yaml"),
+        &format!("{info}\n{}", document.replace("DONE", DONE)),
+    );
+    root
+}
+
+fn write_overlay(root: &Path, action: &str) {
+    write_if_changed(&root.join("overlay.yaml"), &format!("overlay: 1.1.0\nactions: [{action}]"));
+}
+
+#[test]
+fn a_slip_in_security_stops_a_server_but_not_a_client() {
+    let openapi =
+        "openapi: 3.1.0\ncomponents: { securitySchemes: { token: { type: http, scheme: basic } } }";
+    let swagger = "swagger: '2.0'\nsecurityDefinitions: { token: { type: basic } }";
+    let header = "parameters: [{ name: ' authorization', in: header, required: true }]";
+    for (top, item, code) in [
+        ("security: null", "delete: { DONE }", "CP1501"),
+        ("", "delete: { security: {}, DONE }", "CP1501"),
+        ("", "delete: { security: { token: [] }, DONE }", "CP1501"),
+        ("", "delete: { security: [token], DONE }", "CP1501"),
+        ("", "delete: { security: [{ token: admin }], DONE }", "CP1581"),
+        ("", "delete: { security: [{ token: null }], DONE }", "CP1581"),
+        ("", "security: [{ token: [] }], delete: { DONE }", "CP1503"),
+        ("", "delete: { securty: [{ token: [] }], DONE }", "CP1503"),
+        ("", "delete: { Security: { token: [] }, DONE }", "CP1503"),
+        ("auth: [{ token: [] }]", "delete: { DONE }", "CP1503"),
+        (
+            "",
+            "delete: { responses: { '204': { description: A. }, security: [{ token: [] }] } }",
+            "CP1503",
+        ),
+        ("", "$ref: item.yaml", "CP1503"),
+        ("", &format!("{header}, delete: {{ DONE }}"), "CP1532"),
+    ] {
+        for head in [openapi, swagger] {
+            let root =
+                project("security", &format!("{head}\n{top}\npaths: {{ /jars: {{ {item} }} }}"));
+            let other = format!("{{ security: [{{ token: [] }}], delete: {{ {DONE} }} }}");
+            write_if_changed(&root.join("item.yaml"), &other);
+
+            for command in [SERVER, "check openapi.yaml"] {
+                let printed = run(&root, command, 1);
+                assert_eq!(printed.matches(&format!("error[{code}]")).count(), 1, "{printed}");
+            }
+            run(&root, &format!("{SERVER} --accept {code}"), 1);
+            assert!(!root.join("server").exists());
+            run(&root, CLIENT, 0);
+        }
+    }
+}
+
+#[test]
+fn deliberate_choices_about_security_are_no_slips() {
+    let head =
+        "openapi: 3.1.0\ncomponents: { securitySchemes: { name: { type: http, scheme: basic } } }";
+    let header = |required| {
+        format!("parameters: [{{ name: Authorization, in: header, required: {required} }}]")
+    };
+    for (top, operation) in [
+        ("", format!("security: [], {}", header(true))),
+        ("security: []", header(true)),
+        ("", header(false)),
+        ("tags: [{ name: jars }]", "x-security: [{ name: [] }]".to_owned()),
+        ("", "auth: [{ other: [] }]".to_owned()),
+    ] {
+        let paths = format!("paths: {{ /jars: {{ delete: {{ {operation}, DONE }} }} }}");
+        run(&project("choices", &format!("{head}\n{top}\n{paths}")), SERVER, 0);
+    }
+}
+
+fn overlaid(name: &str, action: &str) -> PathBuf {
+    let document = "openapi: 3.1.0
+security: [{ token: [] }]
+paths:
+  /jars: { parameters: [], get: { tags: [jobs, admin], DONE } }
+  /lids: { put: { DONE } }
+  /pots: { $ref: pots.yaml }
+components: { securitySchemes: { token: { type: http, scheme: bearer } } }";
+    let root = project(name, document);
+    write_if_changed(&root.join("pots.yaml"), &format!("delete: {{ x-internal: true, {DONE} }}"));
+    write_overlay(&root, action);
+    root
+}
+
+#[test]
+fn an_overlay_that_misses_stops_servers_and_sdks_unless_it_is_accepted() {
+    for (target, code) in [
+        ("$.paths['/gone'].get", "CP0041"),
+        ("$.components.schemas.*", "CP0041"),
+        ("$.paths.*[?@['x-internal'] == true]", "CP0041"),
+        ("$.paths['/jars','/gone'].get", "CP0043"),
+        ("$.paths['/jars','/lids'].get", "CP0043"),
+        ("$.paths['/jars']['get','post']", "CP0043"),
+        ("$.paths.*['put','delete']", "CP0044"),
+    ] {
+        let root = overlaid("misses", &format!("{{ target: {target:?}, remove: true }}"));
+        for command in [SERVER, SDK] {
+            let command = format!("{command} --overlay overlay.yaml");
+            assert!(run(&root, &command, 1).contains(&format!("error[{code}]")), "{target}");
+            run(&root, &format!("{command} --accept {code}"), 0);
+        }
+        let printed = run(&root, &format!("{CLIENT} --overlay overlay.yaml"), 0);
+        assert!(printed.contains(&format!("warning[{code}]")), "{printed}");
+    }
+
+    let root = overlaid("misses", "{ target: '$.paths.*[?@.deprecated]', remove: true }");
+    assert!(run(&root, &format!("{SERVER} --overlay overlay.yaml"), 0).contains("warning[CP0041]"));
+}
+
+#[test]
+fn an_ambiguous_or_erasing_action_stops_everyone() {
+    for (action, code) in [
+        (r#"{ target: "$.paths.*[?@.tags[*] == 'admin']", remove: true }"#, "CP0042"),
+        ("{ target: $, update: { security: null } }", "CP0040"),
+        ("{ target: $, update: { components: null } }", "CP0040"),
+        (r#"{ target: "$.paths['/jars'].get", update: { tags: admin } }"#, "CP0040"),
+        (r#"{ target: "$.paths['/jars'].*", update: { deprecated: true } }"#, "CP0040"),
+    ] {
+        let root = overlaid("erasing", action);
+        for command in [SERVER, CLIENT] {
+            let printed =
+                run(&root, &format!("{command} --overlay overlay.yaml --accept {code}"), 1);
+            assert!(printed.contains(&format!("error[{code}]")), "{printed}");
+            assert!(
+                printed.contains("overlay.yaml:2") && !printed.contains("warning"),
+                "{printed}"
+            );
+        }
+    }
+}
+
+/// Copies a version that 0.1.12 has published, and makes it the current one too.
+fn published_by_0_1_12(language: &str, version: &str) -> PathBuf {
+    let fixture = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/published-by-0.1.12");
+    let root = folder(&format!("new-errors-published-{language}"));
+    for (path, text) in files(&fixture.join(language)) {
+        write_if_changed(&root.join(&path), &text);
+        write_if_changed(&root.join(path.strip_prefix(version).unwrap()), &text);
+    }
+    git(&root, "init --quiet");
+    root
+}
+
+fn edit(root: &Path, file: &str, edits: &[(&str, &str)]) {
+    let text = edits.iter().fold(read(root, file), |text, (old, new)| text.replace(old, new));
+    write_if_changed(&root.join(file), &text);
+}
+
+#[test]
+fn the_pull_request_that_upgrades_is_compared_with_the_versions_before_it() {
+    let root = published_by_0_1_12("http", "published/1.0.0");
+    let actions = r#"{ target: "$.paths.*[?@.tags[*] == 'admin']", remove: true },
+      { target: "$.paths['/jar','/gone'].get", update: { tags: jars } },
+      { target: $.components.schemas, remove: true }"#;
+    write_overlay(&root, actions);
+    let options = "document = '../openapi.yaml'\noverlay = '../overlay.yaml'\n";
+    write_if_changed(&root.join("api/counterpart.toml"), options);
+    write_if_changed(&root.join("api/accepted-changes.txt"), "");
+    commit(&root);
+    run(&root, "generate --output api", 1);
+
+    // Each action only fits the current version, and each slip only remains in the published one.
+    let actions = r#"{ target: "$.paths['/jar','/lid'].get", update: { x-team: jars } },
+      { target: "$.paths['/lid'].get", update: { deprecated: true } },
+      { target: "$.paths['/bare'].get", update: { security: [{ token: [] }] } }"#;
+    write_overlay(&root, actions);
+    fs::rename(root.join("intro.txt"), root.join("intro.md")).unwrap();
+    write_if_changed(&root.join("label.yaml"), "type: integer");
+    edit(
+        &root,
+        "openapi.yaml",
+        &[
+            ("1.0.0", "2.0.0"),
+            ("intro.txt", "intro.md"),
+            ("security: null", "security: []"),
+            ("security: { token: [] }", "security: []"),
+            ("token: admin", "token: [admin]"),
+            ("securty", "security"),
+            ("operationId: header", "operationId: header, security: []"),
+            ("  /jar:", "  /lid: { get: { operationId: lid, responses: *done } }\n  /jar:"),
+        ],
+    );
+    let printed = run(&root, "generate --output api", 0);
+    assert!(printed.contains("since 1.0.0"), "{printed}");
+
+    // The old schema is only known if its file is still read.
+    for old in [
+        "HEAD --workspace",
+        "HEAD:openapi.yaml openapi.yaml",
+        "published/1.0.0/openapi.yaml openapi.yaml",
+    ] {
+        let printed = run(&root, &format!("diff {old}"), 1);
+        assert!(printed.contains("from string to integer"), "{old}: {printed}");
+    }
+    assert!(run(&root, "check", 0).contains("from string to integer"));
+}
+
+#[test]
+fn a_version_with_a_data_file_is_still_the_one_that_was_published() {
+    let root = project("republished", "openapi: 3.1.0\nx-logo: { $ref: logo.txt }\npaths: {}");
+    write_if_changed(&root.join("logo.txt"), "A jar.");
+    for file in ["openapi.yaml", "logo.txt"] {
+        write_if_changed(&root.join("published/1.0.0").join(file), &read(&root, file));
+    }
+    run(&root, "publish openapi.yaml", 0);
+
+    edit(&root, "openapi.yaml", &[("Jars", "Pots")]);
+    run(&root, "publish openapi.yaml", 1);
+}
+
+#[test]
+fn an_old_proto_keeps_an_import_with_another_extension() {
+    let root = published_by_0_1_12("grpc", "published/shop/1.0.0");
+    fs::remove_file(root.join("published.toml")).unwrap();
+    commit(&root);
+    assert!(run(&root, "check shop.proto", 1).contains("doesn't end in `.proto`"));
+
+    fs::rename(root.join("item.inc"), root.join("item.proto")).unwrap();
+    edit(&root, "shop.proto", &[("item.inc", "item.proto")]);
+    edit(&root, "shop.counterpart.toml", &[("1.0.0", "2.0.0")]);
+    assert!(run(&root, "check shop.proto", 0).contains("1.0.0"));
+}

@@ -1,0 +1,104 @@
+//! Tells OpenAPI's objects from other data, such as credentials, by their keys.
+//!
+//! One known key isn't enough, since a service account's key file has a `type`. Most of the keys
+//! must be known.
+
+use super::Node;
+use super::edit::children;
+use super::place::{Kind, Place};
+
+const ROOT: &str = "openapi swagger info servers paths webhooks components security tags \
+    externalDocs definitions parameters responses securityDefinitions";
+
+const COMPONENTS: &str = "schemas responses parameters examples requestBodies headers \
+    securitySchemes links callbacks pathItems mediaTypes";
+
+const SCHEMA: &str = "$dynamicRef $recursiveRef $defs definitions $id id $schema $anchor \
+    $dynamicAnchor $recursiveAnchor $comment $vocabulary type nullable enum const minimum maximum \
+    exclusiveMinimum exclusiveMaximum multipleOf format minLength maxLength pattern \
+    contentEncoding contentMediaType contentSchema items prefixItems additionalItems minItems \
+    maxItems uniqueItems contains minContains maxContains unevaluatedItems properties required \
+    additionalProperties patternProperties propertyNames minProperties maxProperties \
+    dependentRequired dependentSchemas dependencies unevaluatedProperties allOf oneOf anyOf not \
+    if then else discriminator title default example examples deprecated readOnly writeOnly \
+    externalDocs xml";
+
+/// Swagger 2.0 puts a schema's keywords next to these.
+const PARAMETER: &str =
+    "name in allowEmptyValue style explode allowReserved schema content collectionFormat";
+
+/// The keys of `info`, `contact`, `license`, tags, servers, `externalDocs`, `xml` and OAuth flows.
+const PROSE: &str = "title summary termsOfService contact license version name url email \
+    identifier externalDocs parent kind variables default enum namespace prefix attribute wrapped \
+    nodeType implicit password clientCredentials authorizationCode authorizationUrl tokenUrl \
+    refreshUrl scopes";
+
+const CODE_SAMPLE: &str = "lang label source";
+
+/// The keys of `x-counterpart` at the root, in an operation, in `problems` and in a problem code.
+const NOTATION: &str = "notation problems outside faults order violations body-limit gate rows \
+    audit event page operation reject defer pass-through discriminator type-base media-type \
+    schema everywhere codes status title means members headers retry effect";
+
+/// Returns true if a value looks like what OpenAPI expects at a place.
+pub(super) fn is_definition(node: Node<'_>, place: Place) -> bool {
+    match place {
+        _ if node.is_array() => mostly(node, |item| is_definition(item, place.item())),
+        Place::Root => has_keys(node, &[ROOT]),
+        Place::Components => has_keys(node, &[COMPONENTS]),
+        Place::Prose => has_keys(node, &[PROSE]),
+        Place::Data => has_keys(node, &[CODE_SAMPLE]),
+        Place::All(kind) => is_map_of(node, |entry| is_definition(entry, Place::One(kind))),
+        Place::One(Kind::Callback) => is_definition(node, Place::All(Kind::PathItem)),
+        Place::One(kind) => has_keys(node, keys(kind)),
+    }
+}
+
+/// Returns true for a part of our own extension, or a map of such parts.
+pub(super) fn is_notation(node: Node<'_>) -> bool {
+    has_keys(node, &[NOTATION]) || is_map_of(node, |entry| has_keys(entry, &[NOTATION]))
+}
+
+fn keys(kind: Kind) -> &'static [&'static str] {
+    match kind {
+        Kind::Callback => &[],
+        Kind::Discriminator => &["propertyName mapping defaultMapping"],
+        Kind::Encoding => &["contentType headers style explode allowReserved"],
+        Kind::Example => &["summary value dataValue serializedValue externalValue"],
+        Kind::Header | Kind::Parameter => &[PARAMETER, SCHEMA],
+        Kind::Link => &["operationRef operationId parameters requestBody server"],
+        Kind::MediaType => &["schema itemSchema example examples encoding"],
+        Kind::Operation => &[
+            "tags summary externalDocs operationId parameters requestBody responses callbacks",
+            "deprecated security servers consumes produces schemes",
+        ],
+        Kind::PathItem => &[
+            "summary servers parameters additionalOperations",
+            "get put post delete options head patch trace query",
+        ],
+        Kind::RequestBody => &["content required"],
+        Kind::Response => &["summary headers content links schema examples"],
+        Kind::Schema => &[SCHEMA],
+        Kind::SecurityScheme => &[
+            "type name in scheme bearerFormat flows openIdConnectUrl oauth2MetadataUrl deprecated",
+            "flow authorizationUrl tokenUrl scopes",
+        ],
+    }
+}
+
+/// Each list separates its keys with spaces.
+fn has_keys(node: Node<'_>, lists: &[&str]) -> bool {
+    let known = || lists.iter().flat_map(|list| list.split(' ')).chain(["$ref", "description"]);
+    mostly(node, |value| known().any(|key| value.key() == Some(key)))
+}
+
+fn is_map_of(node: Node<'_>, is_entry: impl Fn(Node<'_>) -> bool) -> bool {
+    mostly(node, |entry| entry.key() == Some("$ref") || is_entry(entry))
+}
+
+/// Returns true if more children pass a test than fail it. Extensions don't count.
+fn mostly(node: Node<'_>, passes: impl Fn(Node<'_>) -> bool) -> bool {
+    let counted =
+        children(node).filter(|child| !child.key().is_some_and(|key| key.starts_with("x-")));
+    counted.map(|child| if passes(child) { 1 } else { -1 }).sum::<i64>() > 0
+}

@@ -13,32 +13,28 @@ pub(crate) struct FormerRules {
     pub(super) ignores_inline_parents: bool,
     /// A `$ref` in place of `paths` isn't followed.
     pub(super) ignores_sections: bool,
+    /// Types are those of the `v2` interface, which applied unless a crate had chosen `v4`.
+    pub(super) has_v2_types: bool,
 }
 
 impl FormerRules {
-    pub(crate) const NONE: Self = Self {
-        keeps_files_apart: false,
-        skips_query: false,
-        ignores_inline_parents: false,
-        ignores_sections: false,
-    };
-
     /// Returns every nonempty combination of the rules that affect either version.
     pub(crate) fn combinations([mut old, mut new]: [Self; 2]) -> Vec<Self> {
-        let fields: [fn(&mut Self) -> &mut bool; 4] = [
+        let fields: [fn(&mut Self) -> &mut bool; 5] = [
             |rules| &mut rules.keeps_files_apart,
             |rules| &mut rules.skips_query,
             |rules| &mut rules.ignores_inline_parents,
             |rules| &mut rules.ignores_sections,
+            |rules| &mut rules.has_v2_types,
         ];
-        let mut all = vec![Self::NONE];
+        let mut all = vec![Self::default()];
         for field in fields.into_iter().filter(|field| *field(&mut old) || *field(&mut new)) {
             for mut rules in all.clone() {
                 *field(&mut rules) = true;
                 all.push(rules);
             }
         }
-        all.retain(|rules| *rules != Self::NONE);
+        all.retain(|rules| *rules != Self::default());
         all
     }
 

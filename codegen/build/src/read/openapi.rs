@@ -137,6 +137,7 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
             keeps_files_apart: rules.keeps_files_apart,
             skips_query: rules.skips_query,
             ignores_inline_parents: rules.ignores_inline_parents,
+            is_for_progenitor: rules.has_v2_types,
             ..whole()
         },
         // Webhooks are neither served nor called, so their faults mustn't be reported.
@@ -169,6 +170,7 @@ fn lower(
             .root()
             .get("paths")
             .is_some_and(|paths| workspace.is_in_followed_section(paths)),
+        has_v2_types: true,
     };
 
     let lowered = lowered?;

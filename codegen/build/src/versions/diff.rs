@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use counterpart_check::evolution::Versioned as _;
 use counterpart_check::verdict::{NotCompared, Position, Report, Side};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Operation};
+use counterpart_openapi::Selection;
 
 use super::version_step::{Fit, VersionStep};
 use crate::build::Build;
@@ -88,7 +89,7 @@ pub struct Compared {
 
 impl Build {
     /// Compares the contract with an older version and classifies each change. Published versions
-    /// are ignored.
+    /// are ignored. With a [selection](Self::operation), only the selected operations are reported.
     ///
     /// # Errors
     ///
@@ -113,13 +114,20 @@ impl Build {
         // Generated names derive from the name of the contract, which must not differ just because
         // the files' names do.
         let name = Some(self.settings.contract_name());
-        let settings =
+        let selected =
             [old, self].map(|one| Settings { name: name.clone(), ..one.settings.located() });
+        // IDs come from the whole contract, so that they don't depend on a selection.
+        let settings =
+            selected.clone().map(|one| Settings { selection: Selection::default(), ..one });
 
-        let mut pair = Pair::read(&settings, language, FormerRules::NONE);
+        let mut pair = Pair::read(&settings, language, FormerRules::default());
         let mut report = pair.judge();
         if let Some(report) = &mut report {
             adopt_former_ids(report, ids, &pair, &settings);
+            if !self.settings.selection.is_empty() {
+                let selected = Pair::read(&selected, language, FormerRules::default());
+                retain_selected(report, &pair, &selected);
+            }
         }
 
         let sources = std::mem::take(&mut pair.old.sources);
@@ -171,6 +179,11 @@ impl Pair {
         Some(self.new.valid_model()?.judge_since(self.old.valid_model()?))
     }
 
+    fn operations(&self) -> impl Iterator<Item = &Operation> {
+        let contracts = [&self.old, &self.new].into_iter().filter_map(Reading::http_contract);
+        contracts.flat_map(Contract::all_operations)
+    }
+
     /// Returns the name of each operation, and the name that it has in `earlier` if it's skipped
     /// there.
     fn skipped_names<'p>(&'p self, earlier: &'p Self) -> Vec<(&'p str, &'p str)> {
@@ -202,10 +215,28 @@ fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[
         }
         let earlier = Pair::read(settings, Language::OpenApi, rules);
         if let Some(former) = earlier.judge() {
+            let known = unmatched.iter().filter(|id| former.has_id(id));
+            report.former_ids.extend(known.map(|id| (*id).to_owned()));
             report.adopt_ids(&former, ids);
             report.adopt_ids_of_skipped(&former, &unmatched, &pair.skipped_names(&earlier));
         }
     }
+}
+
+/// Removes what doesn't affect the operations of `selected` from the report about `whole`.
+fn retain_selected(report: &mut Report, whole: &Pair, selected: &Pair) {
+    let Some(own) = selected.judge() else { return };
+    // An operation that is renamed can leave the selection, and is reported under its new name.
+    let routes: HashSet<_> = selected.operations().map(route).collect();
+    let operations = whole.operations().filter(|one| routes.contains(&route(one)));
+    let operations = operations.chain(selected.operations());
+    report.retain_operations(&operations.map(|one| one.names.wire.as_str()).collect());
+    report.not_compared.retain(|gap| own.not_compared.contains(gap));
+    report.has_uncompared_changes &= own.has_uncompared_changes;
+}
+
+fn route(operation: &Operation) -> (&str, &str) {
+    (operation.method.as_str(), &operation.path.text)
 }
 
 /// An action that selects something in only one version is normal: that part was added or removed.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Literal, ParameterStyle};
 
+use super::graph::NodeId;
 use super::topic::Topic;
 use crate::constraints::{Constraints, JsonTypes};
 
@@ -22,6 +23,8 @@ pub(super) struct Data {
     pub default: Option<Box<Literal>>,
     /// Of a parameter, unless it has `content`.
     pub style: Option<ParameterStyle>,
+    /// The parameters that an exploded object in a query is sent as, by their names on the wire.
+    pub exploded: Option<Vec<(String, NodeId)>>,
     /// Of a problem, or the comma-separated list of a multipart field.
     pub media_type: Option<String>,
     /// In bytes.

@@ -1,7 +1,7 @@
 //! Matches the IDs in accept files that came from another reading of the same documents.
 //!
-//! IDs depend on schema names, and a 0.1 release could name the schemas of a split document
-//! differently, or skip some operations. So the documents are also compared under those rules, and
+//! IDs depend on the names and types of schemas, and a 0.1 release could choose other names or
+//! types, or skip some operations. So the documents are also compared under those rules, and
 //! each change adopts the stored IDs of the earlier report's changes for the same edit.
 
 use std::sync::Arc;
@@ -23,7 +23,7 @@ impl Report {
     pub fn adopt_ids(&mut self, earlier: &Self, stored: &[&str]) {
         let (mut matched, unmatched): (Vec<&str>, Vec<&str>) =
             stored.iter().partition(|id| self.has_id(id));
-        self.adopt(earlier, &unmatched);
+        self.adopt(earlier, &unmatched, stored);
 
         // Merging can give a schema another's former name, and so that schema's former ID. If its
         // change turns out to have an entry of its own, the ID is meant for the other schema.
@@ -31,15 +31,15 @@ impl Report {
             let mut changes = self.changes.iter().filter(|change| change.covers(id));
             changes.all(|change| unmatched.iter().any(|other| change.covers(other)))
         });
-        self.adopt(earlier, &matched);
+        self.adopt(earlier, &matched, stored);
     }
 
-    fn adopt(&mut self, earlier: &Self, stored: &[&str]) {
+    fn adopt(&mut self, earlier: &Self, wanted: &[&str], stored: &[&str]) {
         let is_matched = |other: &Change| self.changes.iter().any(|own| own.shares_trail(other));
         let unmatched: Vec<_> = earlier.changes.iter().filter(|one| !is_matched(one)).collect();
         for change in &mut self.changes {
             let same = change.counterparts(&earlier.changes, &unmatched);
-            change.adopt_ids(&same, stored);
+            change.adopt_ids(&same, wanted, stored);
         }
     }
 
@@ -91,7 +91,26 @@ impl Change {
                     && other.edit_key == self.edit_key
             }));
         }
+
+        // With another type, the same edit falls under another rule. For example, adding `int32` to
+        // an unsigned integer lowers its maximum. A copy of a schema has its edit at another place.
+        if same.is_empty() {
+            same.extend(unmatched.iter().copied().filter(|other| {
+                self.shares_place(other) || self.is_related(other) && other.values == self.values
+            }));
+        }
         same
+    }
+
+    /// Returns true if an earlier change is at the same place, or one of them is inside the other.
+    fn shares_place(&self, earlier: &Self) -> bool {
+        let overlap = |own: &[Waypoint], other: &[Waypoint]| {
+            // The last step is the edit.
+            let mut steps = own.iter().zip(other).rev().skip(1);
+            steps.all(|(own, other)| own.matches(other))
+        };
+        self.shares_operation(earlier)
+            && self.trails.iter().any(|own| earlier.trails.iter().any(|other| overlap(own, other)))
     }
 
     /// Returns true if an unmerged change leads to the same edit. That reading has fewer
@@ -116,32 +135,36 @@ impl Change {
             && paths.any(|path| earlier.trails.iter().any(|other| keys(other).ends_with(&path)))
     }
 
-    /// Returns true if both changes have the same rule, and an operation in common or none at all.
     fn is_related(&self, other: &Self) -> bool {
-        other.rule.id == self.rule.id
-            && (other.operations == self.operations
-                || other.operations.iter().any(|one| self.operations.contains(one)))
+        other.rule.id == self.rule.id && self.shares_operation(other)
+    }
+
+    /// Returns true if both changes have an operation in common, or none at all.
+    fn shares_operation(&self, other: &Self) -> bool {
+        other.operations == self.operations
+            || other.operations.iter().any(|one| self.operations.contains(one))
     }
 
     fn covers(&self, id: &str) -> bool {
         self.has_id(id) || self.uses.iter().any(|one| one.has_id(id))
     }
 
-    /// Adopts the `stored` IDs of `same`, which are this change's earlier counterparts.
-    fn adopt_ids(&mut self, same: &[&Self], stored: &[&str]) {
+    /// Adopts the `wanted` IDs of `same`, which are this change's earlier counterparts. `stored`
+    /// also has the IDs that match something already.
+    fn adopt_ids(&mut self, same: &[&Self], wanted: &[&str], stored: &[&str]) {
         let matching = |change: &Self| -> Vec<String> {
-            stored.iter().filter(|id| change.has_id(id)).map(|id| (*id).to_owned()).collect()
+            wanted.iter().filter(|id| change.has_id(id)).map(|id| (*id).to_owned()).collect()
         };
         // With `merge-files`, 0.1 marked an ID that another change had without that key.
         let values = Some(format!("{}\0merged", self.values.as_deref().unwrap_or_default()));
         self.former_ids.extend(matching(&Self { values, ..Self::new(self.rule, &self.place, "") }));
 
-        if let [only] = same {
-            self.former_ids.extend(matching(only));
+        if same.iter().all(|other| stored.iter().any(|id| other.has_id(id))) {
+            self.former_ids.extend(same.iter().flat_map(|other| matching(other)));
         }
         // Accepting all of a change's uses accepts the change, so the earlier ones stand in for them.
-        let is_stored = |other: &&Self| stored.iter().any(|id| other.covers(id));
-        if self.uses.is_empty() && same.iter().any(is_stored) {
+        let is_wanted = |other: &&Self| wanted.iter().any(|id| other.covers(id));
+        if self.uses.is_empty() && same.iter().any(is_wanted) {
             for &other in same {
                 let uses =
                     if other.uses.is_empty() { std::slice::from_ref(other) } else { &other.uses };

@@ -17,6 +17,7 @@
 
 mod former_ids;
 
+use std::collections::HashSet;
 use std::fmt;
 
 use counterpart_diagnostic::Span;
@@ -36,6 +37,10 @@ pub struct Report {
     pub has_uncompared_changes: bool,
     /// Every scope in either version, whether or not it changed. May contain duplicates.
     pub scopes: Vec<Scope>,
+    /// The stored IDs that an earlier release printed for these versions. They're no mistake, even
+    /// if their edit has no effect anymore.
+    #[doc(hidden)]
+    pub former_ids: Vec<String>,
 }
 
 impl Report {
@@ -43,6 +48,24 @@ impl Report {
     pub fn step(&self) -> Option<Step> {
         self.changes.iter().map(|change| change.step).max()
     }
+
+    /// Removes the changes that affect neither these operations nor the contract as a whole. The
+    /// others keep their IDs.
+    pub fn retain_operations(&mut self, names: &HashSet<&str>) {
+        retain_operations(&mut self.changes, names);
+    }
+}
+
+fn retain_operations(changes: &mut Vec<Change>, names: &HashSet<&str>) {
+    changes.retain_mut(|change| {
+        if change.operations.is_empty() {
+            // Only a schema that no operation uses has a Rust name outside of the operations.
+            return change.breaks != Breaks::RUST_NAMES;
+        }
+        retain_operations(&mut change.uses, names);
+        change.operations.retain(|name| names.contains(name.as_str()));
+        !change.operations.is_empty()
+    });
 }
 
 /// A kind of change and its default verdict.
@@ -113,6 +136,8 @@ pub struct Change {
     /// True for a proto's new field or enum value that a request can carry. It breaks nobody, but
     /// existing handlers ignore it.
     pub is_new_input: bool,
+    /// True if anyone can call an operation that used to require credentials.
+    pub is_now_public: bool,
     /// The Rust name of an added OpenAPI parameter, property or header, in backticks.
     #[doc(hidden)]
     pub rust_name: Option<String>,
@@ -144,6 +169,7 @@ impl Change {
             narrowing: None,
             uses: Vec::new(),
             is_new_input: false,
+            is_now_public: false,
             rust_name: None,
             edit_key: None,
             context: Context::default(),

@@ -149,8 +149,9 @@ pub(super) fn field_differences(
     let subject = subject_of(fields[1]);
     let keeps_type =
         fields[0].written_type() == fields[1].written_type() && fields[0].label == fields[1].label;
+    let secrecy = subject.became(&rules::HANDLING_CHANGED, "secret", [old.secret, new.secret]);
     let differences = [
-        subject.became(&rules::HANDLING_CHANGED, "secret", [old.secret, new.secret]),
+        secrecy.map(|found| if old.secret { found.unprotecting() } else { found }),
         subject.became(&rules::HANDLING_CHANGED, "opaque", [old.opaque, new.opaque]),
         subject
             .became(&rules::BOXING_CHANGED, "in a `Box`", [old.boxed, new.boxed])

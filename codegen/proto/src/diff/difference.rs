@@ -116,6 +116,13 @@ impl Difference {
         Self { effect: Effect { forward: Breaks::NOTHING, ..self.effect }, ..self }
     }
 
+    /// Marks the removal of a protection, which handlers may have relied on. It also counts if the
+    /// field's message replaces another.
+    pub(super) fn unprotecting(self) -> Self {
+        let always = self.effect.always.and(Breaks::IMPLEMENTATIONS);
+        Self { effect: Effect { always, ..self.effect }, is_new_input: true, ..self }
+    }
+
     /// Overrides the rule as to whether source code breaks.
     pub(super) fn without_source(self) -> Self {
         Self { effect: self.effect.on_data(), ..self }

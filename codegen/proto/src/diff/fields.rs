@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use counterpart_check::verdict::{Breaks, Rule};
-use prost_reflect::{MessageDescriptor, Value};
+use prost_reflect::{FieldDescriptor, MessageDescriptor, Value};
 
 use super::difference::{Difference, Effect, Subject};
 use super::field::{Field, Label, pair_fields};
 use super::reserved::{Member, Reserved};
 use super::{Comparison, declared, field_types, reserved, rules, validation};
-use crate::lower::is_output_only;
+use crate::lower::{is_input_only, is_output_only};
 
 pub(super) fn differences(
     comparison: &Comparison<'_>,
@@ -29,6 +29,7 @@ pub(super) fn differences(
         differences.extend(of_field(comparison, *fields));
         differences.extend(oneof(*fields, &pairs.kept));
         differences.extend(declared::field_differences(comparison, [old, new], *fields));
+        differences.extend(removed_behaviors([old, new], *fields));
     }
     differences.extend(pairs.removed.iter().map(|field| removed(field, &reserved[1])));
     for field in &pairs.added {
@@ -178,6 +179,22 @@ fn of_field(comparison: &Comparison<'_>, fields @ [old, new]: [&Field; 2]) -> Ve
         [old.is_deprecated, new.is_deprecated],
     ));
     differences
+}
+
+fn removed_behaviors(
+    [before, after]: [&MessageDescriptor; 2],
+    [old, new]: [&Field; 2],
+) -> Vec<Difference> {
+    let descriptors = [before.get_field(old.number), after.get_field(new.number)];
+    let has = |test: fn(&FieldDescriptor) -> bool| {
+        descriptors.each_ref().map(|field| field.as_ref().is_some_and(test))
+    };
+    [("`OUTPUT_ONLY`", has(is_output_only)), ("`INPUT_ONLY`", has(is_input_only))]
+        .into_iter()
+        .filter(|(_, states)| *states == [true, false])
+        .filter_map(|(name, states)| subject_of(new).became(&rules::BEHAVIOR_REMOVED, name, states))
+        .map(Difference::unprotecting)
+        .collect()
 }
 
 fn label(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {

@@ -67,7 +67,8 @@ counterpart_check::rules! {
     ONEOF_CHANGED = "oneof-changed", ALL, "A `oneof` change affects which fields are mutually exclusive.";
     ONEOF_RENAMED = "oneof-renamed", SOURCE, "A `oneof` was renamed, or a field moved into or out of one, without affecting which fields are mutually exclusive.";
     BOXING_CHANGED = "boxing-changed", SOURCE, "A field was boxed or unboxed because its message became, or stopped being, recursive.";
-    HANDLING_CHANGED = "handling-changed", NOTHING, "A field's secret or opaque setting changed.";
+    HANDLING_CHANGED = "handling-changed", NOTHING, "A field's secret or opaque setting changed. A field that is no longer secret breaks implementations.";
+    BEHAVIOR_REMOVED = "field-behavior-removed", IMPLEMENTATIONS, "A field is no longer `OUTPUT_ONLY` or `INPUT_ONLY`, so callers can set or read it.";
     EXTENSION_REMOVED = "extension-removed", ALL, "An extension was removed. Removing a custom option only breaks source code.";
     EXTENSION_RANGE_REMOVED = "extension-range-removed", SOURCE, "An extension range was removed or narrowed.";
     EXTENSION_RANGE_ADDED = "extension-range-added", NOTHING, "An extension range was added or widened.";

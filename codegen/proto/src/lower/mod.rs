@@ -26,7 +26,7 @@ use heck::{ToSnakeCase, ToUpperCamelCase};
 use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor, ServiceDescriptor};
 
 use self::paths::Paths;
-pub(crate) use self::rules::{is_output_only, option_value};
+pub(crate) use self::rules::{is_input_only, is_output_only, option_value};
 use self::selection::{Entries, Selected};
 use self::service_names::{ServiceName, service_names};
 pub(crate) use self::types::value_kind;

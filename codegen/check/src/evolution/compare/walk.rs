@@ -10,6 +10,7 @@ use super::super::note::{Edit, Flow, Location};
 use super::super::place::Place;
 use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb, Wording};
+use super::regrouping::Regrouping;
 use super::{Comparison, Pairing, Site};
 
 /// Maximum number of steps within a site. References to places other than components can nest
@@ -68,6 +69,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         if matches!(new.role, Role::Operation { .. }) {
             self.codes(nodes, location, &mut parts);
             self.moved_parameters(nodes, location, &mut parts);
+            self.regrouped_parameters(nodes, location, &mut parts);
         }
         self.renamed_fields(nodes, location, &mut parts);
         for part in parts {
@@ -164,6 +166,27 @@ impl<'c, 'g> Walk<'c, 'g> {
         for (unpaired, verb) in [(pairing.gone, Verb::Removed), (pairing.come, Verb::Added)] {
             for (part, node) in unpaired {
                 self.unpaired(part, holders, (node, verb), location);
+            }
+        }
+    }
+
+    /// Compares regrouped query parameters by their names on the wire, and removes them from
+    /// `parts`.
+    fn regrouped_parameters(
+        &mut self,
+        holders: [NodeId; 2],
+        location: &Location,
+        parts: &mut BTreeSet<&'g Part>,
+    ) {
+        let regrouping = Regrouping::new(self.comparison.graph, holders.map(|id| self.node(id)));
+        parts.retain(|part| !regrouping.parts.contains(part));
+        for (name, nodes) in regrouping.names {
+            let part = &Part::Request(format!("query parameter `{name}`"));
+            match nodes {
+                [Some(old), Some(new)] => self.pair(part, holders, [old, new], location),
+                [Some(old), None] => self.unpaired(part, holders, (old, Verb::Removed), location),
+                [None, Some(new)] => self.unpaired(part, holders, (new, Verb::Added), location),
+                [None, None] => {}
             }
         }
     }

@@ -1,12 +1,12 @@
 //! Collects verdicts into a report, with one change for all operations that share it.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use counterpart_diagnostic::Span;
 use counterpart_model::{Literal, Remainder};
 
 use super::super::data::Kind;
-use super::super::graph::{Fact, Graph, Node, Part};
+use super::super::graph::{Fact, Graph, Node, Part, Role};
 use super::super::meaning::Operation;
 use super::super::note::{Edit, Flow, Note, Sentence, Way};
 use super::super::topic::Topic;
@@ -110,8 +110,6 @@ struct Finding {
     /// The routes of the operations, unless the place is a component.
     routes: Vec<String>,
     listed: Option<ListedChange>,
-    /// The rule and the values of the change's ID in 0.1, if that was another.
-    former: Option<(&'static Rule, String)>,
 }
 
 impl Findings {
@@ -142,7 +140,7 @@ impl Findings {
         change.values = Some(values);
         change.scopes.push(subject.scope.clone());
         let routes = vec![subject.route.clone()];
-        self.all.push(Finding { change, routes, listed: None, former: None });
+        self.all.push(Finding { change, routes, listed: None });
     }
 
     pub(super) fn add_note(
@@ -170,6 +168,7 @@ impl Findings {
             change.sentence += BY_OVERLAP;
         }
         let Some(subject) = subject else { return };
+        change.is_now_public |= !subject.is_webhook && is_now_public(graph, note);
         if change.scopes.last() != Some(&subject.scope) {
             change.scopes.push(subject.scope.clone());
         }
@@ -219,12 +218,8 @@ impl Findings {
             change.rust_name = name.map(|name| name.texts().concat());
         }
         change.context = context(graph, note);
-        let mut former = id::with_unsigned_integers(graph, note, rule, message.way);
         if is_of_webhook {
-            let former_values = former.as_mut().map(|(_, values)| values);
-            for values in former_values.into_iter().chain([change.values.get_or_insert_default()]) {
-                values.insert_str(0, "webhook\0");
-            }
+            change.values.get_or_insert_default().insert_str(0, "webhook\0");
         }
         let listed = note.location.listed_place.as_ref().zip(note.listed_sentence.as_ref());
         let listed = listed.map(|(place, sentence)| ListedChange {
@@ -232,14 +227,13 @@ impl Findings {
             key: subject_of(sentence) + &sentence.key,
             sentence: subject_of(sentence) + &sentence.text,
             position: position(note, note.location.listed_origins).or(change.position),
-            former_rule: former.as_ref().map(|(rule, _)| *rule),
         });
 
         let position =
             change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
         let key = Key { rule: rule.id, place, values: change.values.clone(), position };
         let at = *self.by_key.entry(key).or_insert_with(|| {
-            self.all.push(Finding { change, routes: Vec::new(), listed, former });
+            self.all.push(Finding { change, routes: Vec::new(), listed });
             self.all.len() - 1
         });
         if let Some(finding) = self.all.get_mut(at) {
@@ -251,16 +245,9 @@ impl Findings {
     pub(super) fn into_report(self) -> Report {
         let mut report = Report::default();
         let mut ids = HashSet::new();
-        let mut former_ids = HashSet::new();
         let mut changes = Vec::new();
-        for Finding { change, routes, listed, former } in self.all {
-            let former = former.map(|(rule, values)| {
-                let mut former = change.clone();
-                (former.rule, former.values) = (rule, Some(values));
-                made_unique(with_routes(former, routes.clone()), &mut former_ids).id()
-            });
-            let mut change = made_unique(with_routes(change, routes), &mut ids);
-            change.former_ids.extend(former);
+        for Finding { change, routes, listed } in self.all {
+            let change = made_unique(with_routes(change, routes), &mut ids);
             if change.rule.id == rules::NOT_JUDGED.id {
                 let sentence = format!("{}: changed in a way that can't be analyzed", change.place);
                 report.not_compared.push(NotCompared { sentence, position: change.position });
@@ -315,6 +302,16 @@ fn has_common_cause(note: &Note, rule: &Rule) -> bool {
     note.location.place.is_shared()
         || is_about_errors
         || rules.iter().any(|other| other.id == rule.id)
+}
+
+/// Returns true for a change of `security` after which an operation needs no credentials.
+fn is_now_public(graph: &Graph, note: &Note) -> bool {
+    let is_public = |node| {
+        matches!(&graph.node(node).role, Role::Operation { credentials }
+            if credentials.iter().any(BTreeSet::is_empty))
+    };
+    matches!(&note.edit, Edit::Fact(fact) if fact.topic == Topic::Authentication)
+        && note.nodes.map(is_public) == [false, true]
 }
 
 /// Returns the trail to a note's location, followed by its edit.

@@ -4,14 +4,10 @@
 //! the first ids were digests of those, but nobody sees them. They include the keys of places and
 //! [topics](Topic), which reports display through `labels`.
 
-use super::super::data::Kind;
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
-use super::super::note::{Edit, Note, Way};
+use super::super::note::{Edit, Note};
 use super::super::topic::Topic;
 use super::super::words::Verb;
-use super::rules;
-use crate::constraints::Keyword;
-use crate::verdict::Rule;
 
 /// A list has at most this many entries, and an entry this many characters.
 const LISTED: usize = 8;
@@ -72,48 +68,6 @@ pub(super) fn of_note(graph: &Graph, note: &Note) -> Option<String> {
 
     let place = note.location.place.key();
     Some(if place.is_empty() { text } else { format!("{place}{joint}{text}") })
-}
-
-/// The rule and the values that 0.1 had for a note, if they differ from the current ones.
-///
-/// Unless a crate chose otherwise, 0.1 read an integer with a minimum of 0 or more as unsigned, so
-/// its maximum was `u64::MAX`. Adding or removing a `maximum` or `int32` changed that maximum.
-pub(super) fn with_unsigned_integers(
-    graph: &Graph,
-    note: &Note,
-    rule: &'static Rule,
-    way: Option<Way>,
-) -> Option<(&'static Rule, String)> {
-    let Edit::Fact(fact) = &note.edit else { return None };
-    let maximum = Topic::from(Keyword::Maximum);
-    let nodes = note.nodes.map(|node| graph.node(node));
-    let [old, new] = match nodes.map(is_unbounded_natural) {
-        [true, false] => [u64::MAX.to_string(), nodes[1].texts(&maximum).concat()],
-        [false, true] => [nodes[0].texts(&maximum).concat(), u64::MAX.to_string()],
-        _ => return None,
-    };
-
-    // The limit of `int32` isn't stated, so the format's note takes the place of the maximum's.
-    let is_implied = !nodes.iter().any(|node| node.has(&maximum));
-    let rule = if fact.topic == maximum {
-        rule
-    } else if fact.topic == Topic::from(Keyword::Format) && is_implied {
-        let is_added = fact.verb == Verb::Added;
-        let pair = if is_added { &rules::MAXIMUM_DECREASED } else { &rules::MAXIMUM_INCREASED };
-        if way == Some(Way::Request) { &pair.request } else { &pair.response }
-    } else {
-        return None;
-    };
-    Some((rule, [maximum.to_string(), old, new].join("\n")))
-}
-
-/// Returns true for an integer that can't be negative, and has no `maximum` or narrow format.
-fn is_unbounded_natural(node: &Node) -> bool {
-    let minimum = node.texts(Topic::from(Keyword::Minimum));
-    node.data.kind == Some(Kind::Integer)
-        && minimum.first().is_some_and(|minimum| !minimum.starts_with('-'))
-        && !node.has(Topic::from(Keyword::Maximum))
-        && !node.has(Topic::from(Keyword::Format))
 }
 
 /// Joins a fact's values, in the form that they had when IDs were first released.

@@ -78,7 +78,9 @@ impl Case<'_> {
             (Topic::WriteOnly, Verb::Added) => Ruling::new(&rules::BECAME_WRITE_ONLY),
             (Topic::WriteOnly, _) => Ruling::new(&rules::BECAME_READABLE),
             (Topic::Name, _) => self.renaming(&rules::PARAMETER_RENAMED),
-            (Topic::Secret, _) => Ruling::new(&rules::RUST_TYPE_CHANGED),
+            // A value that is no longer redacted can reach the logs.
+            (Topic::Secret, _) => Ruling::new(&rules::RUST_TYPE_CHANGED)
+                .also(Breaks::IMPLEMENTATIONS, verb == Verb::Removed),
             (Topic::Advice | Topic::Effect, Verb::Added) => Ruling::new(&rules::ADVICE_ADDED),
             (Topic::Advice | Topic::Effect, _) => Ruling::new(&rules::ADVICE_CHANGED),
             // XML names and any fact without a rule.

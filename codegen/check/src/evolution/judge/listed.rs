@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 
 use super::super::words::BY_OVERLAP;
-use crate::verdict::{Change, Position, Rule, Step};
+use crate::verdict::{Change, Position, Step};
 
 /// The place and the sentence of a change, from the name of its schema.
 pub(super) struct ListedChange {
@@ -16,8 +16,6 @@ pub(super) struct ListedChange {
     pub(super) sentence: String,
     /// In the schema, and not at one of its uses.
     pub(super) position: Option<Position>,
-    /// The rule of the change's ID in 0.1, if that ID was another.
-    pub(super) former_rule: Option<&'static Rule>,
 }
 
 /// Each merged change takes the position of its first use in the list.
@@ -67,21 +65,11 @@ fn of_all_uses(uses: Vec<Change>, listed: ListedChange) -> Option<Change> {
     }
 
     merged.place = listed.place;
-    merged.former_ids = Vec::from_iter(listed.former_rule.map(|rule| {
-        let ids = uses.iter().flat_map(|one| one.former_ids.clone());
-        let mut former = Change::new(rule, &merged.place, "");
-        former.values = Some(sorted_list(ids));
-        former.id()
-    }));
-    merged.values = Some(sorted_list(uses.iter().map(Change::id)));
+    let mut ids: Vec<String> = uses.iter().map(Change::id).collect();
+    ids.sort();
+    merged.values = Some(ids.join("\0"));
     merged.uses = uses;
     Some(merged)
-}
-
-fn sorted_list(ids: impl Iterator<Item = String>) -> String {
-    let mut ids: Vec<String> = ids.collect();
-    ids.sort();
-    ids.join("\0")
 }
 
 fn add_missing<T: Clone + PartialEq>(all: &mut Vec<T>, more: &[T]) {

@@ -75,7 +75,7 @@ singles! {
     BECAME_READ_ONLY "request-property-became-read-only" CALLERS, "A property is now `readOnly`.";
     BECAME_WRITABLE "request-property-became-writable" SERVERS, "A property is no longer `readOnly`.";
     BECAME_WRITE_ONLY "response-property-became-write-only" BOTH.and(RUST), "A property is now `writeOnly`.";
-    BECAME_READABLE "response-property-became-readable" RUST, "A property is no longer `writeOnly`.";
+    BECAME_READABLE "response-property-became-readable" SERVERS.and(RUST), "A property is no longer `writeOnly`, so responses can expose it.";
     SUCCESS_ADDED "response-success-added" CALLERS.and(RUST), "A success response was added that existing callers don't expect.";
     SUCCESS_REMOVED "response-success-removed" BOTH.and(RUST), "A success response was removed.";
     ERROR_ADDED "response-error-added" RUST, "An error response was added. This breaks callers if the operation had error codes, or if `default` or a status range specified a different body.";

@@ -44,6 +44,7 @@ impl<'c> Builder<'c, '_> {
         node.state(Topic::AllowReserved, *allow_reserved);
         node.state(Topic::AllowEmpty, *allow_empty);
         self.schema(&mut node, ty);
+        node.data.exploded = self.exploded(parameter);
         let words = match place {
             Place::Path => "path parameter",
             Place::Query => "query parameter",
@@ -63,7 +64,7 @@ impl<'c> Builder<'c, '_> {
         operation.part(Part::Request(format!("{words} `{key}`")), self.graph.add(node));
     }
 
-    fn style(&mut self, node: &mut Node, style: &'c ParameterStyle) {
+    pub(super) fn style(&mut self, node: &mut Node, style: &'c ParameterStyle) {
         if let ParameterStyle::Content(media) = style {
             self.media(node, std::slice::from_ref(&**media));
         } else {

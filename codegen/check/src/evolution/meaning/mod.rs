@@ -6,6 +6,7 @@
 //! from other fields. A graph for verdicts also has [`extras`].
 
 mod content;
+mod exploded;
 mod extras;
 mod grpc;
 mod grpc_rules;

@@ -86,7 +86,7 @@ impl<'c> Builder<'c, '_> {
                 docs: _,
                 direction: _,
                 choices: _,
-                secret: _,
+                secret,
             } = self.contract.types.get(id);
             if !node.waypoint.has_name {
                 node.waypoint.schema = Some(origin.span);
@@ -107,6 +107,7 @@ impl<'c> Builder<'c, '_> {
             if !matches!(shape, Shape::Alias(_)) && !node.remarks.contains_key(&Topic::RustName) {
                 self.remark(&mut node, Topic::RustName, &name.rust);
             }
+            node.state(Topic::Secret, *secret && self.is_for_verdicts());
             self.rules(&mut node, assertions);
             match shape {
                 Shape::Alias(ty) | Shape::Newtype(ty) => match reference(without_null(ty)) {

@@ -14,6 +14,7 @@ use super::option_value;
 /// Values of `google.api.FieldBehavior`.
 pub(super) const REQUIRED: i32 = 2;
 const OUTPUT_ONLY: i32 = 3;
+const INPUT_ONLY: i32 = 4;
 
 pub(super) struct Behavior<'a> {
     pub(super) message: &'a Message,
@@ -87,6 +88,10 @@ impl Behavior<'_> {
 
 pub(crate) fn is_output_only(field: &FieldDescriptor) -> bool {
     has_behavior(field, OUTPUT_ONLY)
+}
+
+pub(crate) fn is_input_only(field: &FieldDescriptor) -> bool {
+    has_behavior(field, INPUT_ONLY)
 }
 
 pub(super) fn has_behavior(field: &FieldDescriptor, behavior: i32) -> bool {

@@ -21,7 +21,7 @@ use counterpart_model::rpc::{
 use prost_reflect::{DynamicMessage, MessageDescriptor, Value};
 
 use self::behavior::Behavior;
-pub(crate) use self::behavior::is_output_only;
+pub(crate) use self::behavior::{is_input_only, is_output_only};
 use self::cel::{CelReader, Subject};
 use self::field::{FieldReader, Ignore};
 use self::findings::{Findings, Gap};

@@ -61,6 +61,18 @@ const FIELDS: Group = Group {
     ],
 };
 
+const PROTECTIONS: Group = Group {
+    name: "protections",
+    base: "syntax = 'proto3'; import 'google/api/field_behavior.proto';
+service Users { rpc Put(User) returns (User); }
+message User {
+  string id = 1 [(google.api.field_behavior) = OUTPUT_ONLY];
+  string code = 2 [(google.api.field_behavior) = INPUT_ONLY];
+  string token = 3 [debug_redact = true];
+}",
+    edits: &[&[("OUTPUT_ONLY", "OPTIONAL")], &[("INPUT_ONLY", "OPTIONAL")], &[("true", "false")]],
+};
+
 const TYPES: Group = Group {
     name: "types",
     base: SHOP,
@@ -282,4 +294,4 @@ message Item { string note = 1 [$.string.min_len = 1]; }
 };
 
 pub(super) const GROUPS: &[Group] =
-    &[FIELDS, TYPES, SERVICES, PROTO2, DECLARATIONS, STRICT, VALIDATION];
+    &[FIELDS, PROTECTIONS, TYPES, SERVICES, PROTO2, DECLARATIONS, STRICT, VALIDATION];

@@ -8,9 +8,9 @@ use clap::{Args, ValueEnum};
 use counterpart_build::config::saved_crates;
 use counterpart_build::coverage::{self, ContractReport, Report, VARIABLE};
 use counterpart_build::{Build, Language};
+use counterpart_diagnostic::FileText;
 use serde_json::{Value, json};
 
-use crate::diff::decode;
 use crate::exit_status::ExitStatus;
 use crate::temporary::temporary_folder;
 
@@ -110,7 +110,7 @@ impl Coverage {
         let Some(file) = &self.exempt else { return Ok(coverage) };
         let bytes =
             std::fs::read(file).map_err(|error| format!("`{}`: {error}", file.display()))?;
-        let text = decode(&bytes).replace('\u{feff}', "");
+        let text = FileText::decode(&bytes).text;
         let patterns = text.lines().map(without_comment).filter(|line| !line.is_empty());
         Ok(patterns.fold(coverage, coverage::Coverage::exempt))
     }

@@ -13,6 +13,7 @@
 use std::path::Path;
 
 use counterpart_build::verdict::Change;
+use counterpart_diagnostic::FileText;
 use counterpart_diagnostic::render::escape;
 
 use super::exemption::Exemption;
@@ -31,8 +32,6 @@ pub(crate) struct Entry {
     pub(crate) id: String,
     pub(crate) old_version: Option<String>,
     pub(super) reason: String,
-    /// True if the old revision's file already had the entry, so its change is probably history.
-    pub(super) is_inherited: bool,
 }
 
 impl Accepted {
@@ -48,20 +47,24 @@ impl Accepted {
         Self::read_with(path, |_| Err(refusal.to_owned()))
     }
 
-    /// Marks the lines that an older version of the file also has, which then cause no warnings.
-    pub(super) fn mark_inherited(&mut self, old_content: &[u8]) {
-        let Ok(old) = Self::parse(String::new(), old_content, |exemption| exemption) else {
-            return;
-        };
-        for entry in &mut self.entries {
-            entry.is_inherited = old
-                .entries
-                .iter()
-                .any(|known| known.id == entry.id && known.old_version == entry.old_version);
-        }
-        for exemption in &mut self.exemptions {
-            exemption.is_inherited =
-                old.exemptions.iter().any(|known| known.has_same_conditions(exemption));
+    /// Drops each entry that an older version of the file also has. It accepted an earlier change,
+    /// and must not accept the same change again. Older exemptions still apply, without warnings.
+    pub(super) fn inherit(&mut self, old_content: &[u8]) {
+        for (line, text) in
+            lines(old_content).into_iter().filter(|(_, text)| !text.starts_with('#'))
+        {
+            if let Some(Ok(old)) = Exemption::parse(line, &text) {
+                for own in &mut self.exemptions {
+                    own.is_inherited |= old.has_same_conditions(own);
+                }
+            } else if let Some(old) = Entry::parse(line, &text) {
+                let same = (0..)
+                    .zip(&self.entries)
+                    .filter(|(_, own)| own.id == old.id && own.old_version == old.old_version);
+                if let Some((at, _)) = same.min_by_key(|(_, own)| own.reason != old.reason) {
+                    self.entries.remove(at);
+                }
+            }
         }
     }
 
@@ -72,19 +75,17 @@ impl Accepted {
         let file = path.display().to_string();
         let bytes =
             std::fs::read(path).map_err(|error| format!("failed to read `{file}`: {error}"))?;
-        Self::parse(file, &bytes, admit)
-    }
-
-    fn parse(
-        file: String,
-        bytes: &[u8],
-        admit: impl Fn(Result<Exemption, String>) -> Result<Exemption, String>,
-    ) -> Result<Self, String> {
-        let text = decode(bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
-        let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
         let mut entries = Vec::new();
         let mut exemptions = Vec::new();
-        for (line, text) in lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#')) {
+        let lines = lines(&bytes);
+        if let Some((line, _)) = lines.iter().find(|(_, text)| text.contains('\0')) {
+            return Err(format!(
+                "{file}:{line}: the file mixes encodings, as after `>>` in Windows PowerShell; \
+                 remove the lines from here on, save it as UTF-8, and paste them again"
+            ));
+        }
+        for (line, text) in lines.iter().filter(|(_, text)| !text.starts_with('#')) {
+            let line = *line;
             let located = |message: String| format!("{file}:{line}: {}", escape(&message));
             if let Some(exemption) = Exemption::parse(line, text) {
                 exemptions.push(admit(exemption).map_err(located)?);
@@ -117,13 +118,7 @@ impl Entry {
             && hash.len() == HASH_LENGTH
             && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
         let reason = reason.trim_start().trim_start_matches('#').trim().to_owned();
-        is_id.then(|| Self {
-            line,
-            id: id.to_ascii_lowercase(),
-            old_version,
-            reason,
-            is_inherited: false,
-        })
+        is_id.then(|| Self { line, id: id.to_ascii_lowercase(), old_version, reason })
     }
 
     pub(super) fn accepts(&self, change: &Change, old_version: Option<&str>) -> bool {
@@ -136,13 +131,12 @@ pub(crate) fn entry(comment: &str, key: &str) -> String {
     format!("# {}\n{key}\n", escape(comment))
 }
 
-/// Windows PowerShell writes UTF-16 for `>`. Other encodings are read as UTF-8, which keeps their
-/// ASCII text.
-pub(crate) fn decode(bytes: &[u8]) -> String {
-    let unit: fn([u8; 2]) -> u16 = match bytes {
-        [0xFF, 0xFE, ..] => u16::from_le_bytes,
-        [0xFE, 0xFF, ..] => u16::from_be_bytes,
-        _ => return String::from_utf8_lossy(bytes).into_owned(),
-    };
-    String::from_utf16_lossy(&bytes.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
+/// The numbers and texts of a file's nonempty lines. An invalid byte can only be part of a comment
+/// or a reason, since IDs are ASCII.
+fn lines(bytes: &[u8]) -> Vec<(usize, String)> {
+    // Appending or pasting leaves invisible characters inside the file.
+    let text = FileText::decode(bytes).text.replace(['\u{feff}', '\u{200b}'], "");
+    let text = text.replace("\r\n", "\n");
+    let lines = (1..).zip(text.split(['\n', '\r']).map(|line| line.trim().to_owned()));
+    lines.filter(|(_, text)| !text.is_empty()).collect()
 }

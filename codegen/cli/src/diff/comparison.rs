@@ -1,15 +1,18 @@
 //! The steps from two versions of a contract to the findings, with or without `--workspace`.
 
-use counterpart_build::Verdict;
+use std::path::Path;
+
 use counterpart_build::verdict::{Breaks, Report};
-use counterpart_diagnostic::{Diagnostics, render};
+use counterpart_build::{Language, Verdict};
+use counterpart_diagnostic::{Diagnostics, codes, render};
 
 use super::accepted::Accepted;
 use super::exemption::Moment;
 use super::github::NewVersion;
 use super::{Diff, Findings, Format, Party};
 use crate::diagnostics;
-use crate::source::{self, Versions};
+use crate::repository::is_ignored;
+use crate::source::{self, Gap, Versions};
 
 pub(super) struct Comparison {
     versions: Versions,
@@ -18,7 +21,10 @@ pub(super) struct Comparison {
 
 /// The reason why nothing was compared, by the version that's at fault.
 pub(super) enum Obstacle {
+    /// The old version was read, and has errors.
     Old(String),
+    /// Git can't supply all files of the old version.
+    Unavailable(Gap),
     New(String),
 }
 
@@ -45,6 +51,9 @@ impl Comparison {
     pub(super) fn verdict(&self) -> Result<&Verdict, Obstacle> {
         let counterpart_build::Diff { old, new, verdict, .. } = &self.diff;
         let message = |fault| format!("the {fault}, so nothing was compared");
+        if let Some(gap) = self.gap().filter(|_| !new.faults.has_errors()) {
+            return Err(Obstacle::Unavailable(gap));
+        }
         match verdict {
             None if new.faults.has_errors() => {
                 Err(Obstacle::New(message("new version has errors")))
@@ -57,6 +66,22 @@ impl Comparison {
             }
             Some(verdict) => Ok(verdict),
         }
+    }
+
+    /// The file that the old version has faults without, if git couldn't supply it.
+    pub(super) fn gap(&self) -> Option<Gap> {
+        let (faults, recorded) = (&self.diff.old.faults, self.versions.old.gap.clone());
+        if self.diff.language != Language::Proto {
+            return recorded.filter(|_| !faults.is_empty());
+        }
+
+        // All protos of the repository are copied, whether or not they're imported.
+        faults.iter().find(|fault| fault.code == codes::proto::IMPORT)?;
+        let mut files = self.diff.sources.all().iter().map(|source| Path::new(source.name()));
+        recorded.or_else(|| {
+            let ignored = files.find(|file| file.is_file() && is_ignored(file))?;
+            Some(Gap::Uncommitted(ignored.to_owned()))
+        })
     }
 
     /// The findings, before `--fail-on` and the accept file apply.
@@ -110,9 +135,11 @@ impl Comparison {
 }
 
 impl Obstacle {
-    pub(super) fn message(&self) -> &str {
-        let (Self::Old(message) | Self::New(message)) = self;
-        message
+    pub(super) fn message(&self) -> String {
+        match self {
+            Self::Old(message) | Self::New(message) => message.clone(),
+            Self::Unavailable(gap) => gap.to_string(),
+        }
     }
 }
 

@@ -19,6 +19,8 @@ const NAMED_OPERATIONS: usize = 3;
 /// report is the same on every machine.
 const EXAMPLE_STEPS: usize = 2_000_000;
 
+const NOW_PUBLIC: &str = ", so anyone can now call it";
+
 pub(crate) struct Findings<'a> {
     /// The most serious first, and otherwise in the order of the contract.
     pub(crate) changes: Vec<Finding<'a>>,
@@ -27,6 +29,7 @@ pub(crate) struct Findings<'a> {
     /// True if one of those parts is known to have changed.
     pub(crate) has_changed_gaps: bool,
     pub(super) unused: Vec<UnusedEntry>,
+    former_ids: &'a [String],
     pub(super) step: &'a VersionStep,
     /// True if no change fails the command, as for a workspace's crate without an accept file.
     pub(super) is_advisory: bool,
@@ -82,7 +85,7 @@ impl<'a> Findings<'a> {
         let changes = verdict.report.changes.iter().map(|change| Finding {
             change,
             id: change.id(),
-            sentence: shown(&change.sentence),
+            sentence: shown(&change.sentence) + if change.is_now_public { NOW_PUBLIC } else { "" },
             location: change.position.map(locate),
             example: None,
             accepted: None,
@@ -98,6 +101,7 @@ impl<'a> Findings<'a> {
             gaps: gaps.collect(),
             has_changed_gaps: verdict.report.has_uncompared_changes,
             unused: Vec::new(),
+            former_ids: &verdict.report.former_ids,
             step: &verdict.step,
             is_advisory: false,
         };
@@ -149,10 +153,11 @@ impl<'a> Findings<'a> {
     pub(super) fn accept(&mut self, accepted: &Accepted) {
         for entry in &accepted.entries {
             let is_named = |change: &Change| entry.accepts(change, self.step.old.as_deref());
+            let is_former = self.former_ids.contains(&entry.id);
             let is_affected = |finding: &Finding<'_>| {
                 is_named(finding.change) || finding.change.uses.iter().any(is_named)
             };
-            if !entry.is_inherited && !self.changes.iter().any(is_affected) {
+            if !self.changes.iter().any(is_affected) && !is_former {
                 self.unused.push(UnusedEntry {
                     file: accepted.file.clone(),
                     line: entry.line,
@@ -220,6 +225,7 @@ impl<'a> Findings<'a> {
         };
         let parts = [
             part(Group::Callers, "breaks callers", "break callers"),
+            part(Group::Public, "makes an operation public", "make operations public"),
             part(Group::Others, "is safe for callers", "are safe for callers"),
             part(Group::Compatible, "is compatible", "are compatible"),
         ];
@@ -234,6 +240,11 @@ impl<'a> Findings<'a> {
                 parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
             ),
         };
+        // It goes without saying for the changes that break callers.
+        let failing = || self.changes.iter().filter(|finding| finding.fails());
+        if failing().any(|finding| finding.group() != Group::Callers) {
+            text += &format!("; {} acceptance", counted(failing().count(), "needs", "need"));
+        }
         if !self.gaps.is_empty() {
             text +=
                 &format!("; {} not compared", counted(self.gaps.len(), "part was", "parts were"));
@@ -249,6 +260,7 @@ impl<'a> Findings<'a> {
             (
                 !finding.fails(),
                 finding.exempt_by.is_empty(),
+                finding.accepted.is_none(),
                 finding.group(),
                 worst,
                 std::cmp::Reverse(finding.change.step),
@@ -260,6 +272,8 @@ impl<'a> Findings<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Group {
     Callers,
+    /// Operations that no longer require credentials.
+    Public,
     Others,
     Compatible,
 }
@@ -287,6 +301,7 @@ impl Finding<'_> {
         match self.change.breaks {
             Breaks::NOTHING => Group::Compatible,
             breaks if breaks.hurts_callers() => Group::Callers,
+            _ if self.change.is_now_public => Group::Public,
             _ => Group::Others,
         }
     }

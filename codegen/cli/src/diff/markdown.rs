@@ -16,7 +16,7 @@ pub(super) const MAX_BYTES: usize = 60_000;
 const MAX_CHARACTERS: usize = 500;
 
 pub(super) fn report(findings: &Findings<'_>, max_bytes: usize) -> String {
-    let changes = findings.changes.iter().map(|finding| (section(finding), change(finding)));
+    let changes = findings.changes.iter().map(|one| (section(one, findings), change(one)));
     let gaps = findings.gaps.iter().map(|gap| {
         let location =
             gap.location.as_ref().map(|location| format!(" ({})", code(&location.to_string())));
@@ -46,13 +46,14 @@ pub(super) fn report(findings: &Findings<'_>, max_bytes: usize) -> String {
     text + &format!("\n{}\n", sentence(&findings.step.to_string()))
 }
 
-fn section(finding: &Finding<'_>) -> &'static str {
+fn section(finding: &Finding<'_>, findings: &Findings<'_>) -> &'static str {
     match finding.group() {
-        _ if finding.fails() => "Breaking",
+        _ if finding.fails() && findings.is_advisory => "Breaking",
+        _ if finding.fails() => "Needs acceptance",
         _ if !finding.exempt_by.is_empty() => "Exempt",
-        Group::Callers => "Accepted",
-        Group::Others => "Safe for callers",
-        Group::Compatible => "Compatible",
+        _ if finding.accepted.is_some() => "Accepted",
+        Group::Public => "Now public",
+        Group::Callers | Group::Others | Group::Compatible => "No action needed",
     }
 }
 

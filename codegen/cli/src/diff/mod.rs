@@ -27,7 +27,6 @@ use counterpart_build::verdict::Breaks;
 use crate::exit_status::ExitStatus;
 use crate::source::{Command, Location, Versions};
 use accepted::Accepted;
-pub(crate) use accepted::decode;
 use comparison::Comparison;
 use exemption::Moment;
 pub(crate) use findings::{Finding, Findings};
@@ -71,13 +70,13 @@ pub(crate) struct Diff {
     /// `REVISION:`.
     ///
     /// A crate's accept file is the `accepted-changes.txt` next to its `counterpart.toml`. A crate
-    /// without that file is reported, but never fails. New and removed crates, and unreadable old
-    /// versions, are also only reported. A moved crate is recognized by its `name`, and types-only
-    /// crates are skipped.
+    /// without that file is reported, but never fails. With it, only lines that OLD doesn't have
+    /// accept a change, and the crate also fails if git can't supply its old files. New and removed
+    /// crates, and old versions with errors, are only reported. Types-only crates are skipped.
     ///
     /// `--format json` prints an object with `fails` and `crates`. Each crate has `name`, `path`,
     /// `old_path`, `accept_file`, `fails`, `error`, the usual `report`, and a `status` of
-    /// `compared`, `new`, `removed`, `unreadable` or `old-unreadable`.
+    /// `compared`, `new`, `removed`, `unreadable`, `old-unreadable` or `old-unavailable`.
     #[arg(long, conflicts_with_all = ["new", "include", "old_include", "overlay", "accept", "rules"])]
     workspace: bool,
     /// Directory to search for proto imports. Can be repeated. When comparing a git revision, the
@@ -182,7 +181,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
     let comparison = Comparison::new(versions(arguments)?, accepted.as_ref())?;
     comparison.print_diagnostics(arguments.format);
-    let mut findings = comparison.findings().map_err(|obstacle| obstacle.message().to_owned())?;
+    let mut findings = comparison.findings().map_err(|obstacle| obstacle.message())?;
     comparison.judge(&mut findings, arguments, accepted.as_ref());
 
     let report = match arguments.format {

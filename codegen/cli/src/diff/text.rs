@@ -25,7 +25,7 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
 fn change(finding: &Finding<'_>) -> String {
     let colour = match finding.group() {
         _ if finding.fails() => RED,
-        Group::Callers | Group::Others => YELLOW,
+        Group::Callers | Group::Public | Group::Others => YELLOW,
         Group::Compatible => GREEN,
     };
     let location = finding.location.as_ref().map(|location| ("-->", location.to_string()));

@@ -68,7 +68,7 @@ impl Service {
         let test = [("tests/generated_crate.rs", FRESHNESS_TEST)];
         code.files.extend(self.fill_in(&test, &[(RUNTIME, runtime.to_owned())]));
         image::build_from_workspace(self, &mut code.files)?;
-        change_check::add(self, &mut code.files);
+        change_check::add(self, generation, &mut code.files);
         generation.root_attributes().add_to_package(&self.name, &mut code.files);
         Ok(Some(code))
     }

@@ -1,9 +1,10 @@
 //! Copies the files of a contract from a git revision to a temporary folder.
 //!
-//! Only the plumbing commands `rev-parse`, `ls-tree`, `ls-files` and `cat-file` are used, so no
+//! Only plumbing commands such as `rev-parse`, `ls-tree` and `cat-file` are used, so no
 //! hook or filter runs, and neither the index nor the working tree changes. Only the name of the
 //! revision can begin an argument of git, and it is checked first.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::io;
 use std::path::{Component, Path, PathBuf};
@@ -13,13 +14,17 @@ use counterpart_document::load::{Disk, Files, MAX_BYTES, Public, Workspace, norm
 
 use tempfile::TempDir;
 
+use super::gap::Gap;
 use super::tree::{Folder, Object, Tree};
-use crate::repository::{git, top_of_repository};
+use crate::repository::{git, is_ignored, top_of_repository};
 use crate::temporary::write_with_folders;
 
 /// Files by which the reader of protos recognises folders to pass over. They are copied with the
 /// protos.
 const MARKERS: [&str; 4] = ["CACHEDIR.TAG", "published.toml", "Cargo.toml", "contract.toml"];
+
+/// The start of the text that Git LFS commits in place of a file.
+const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
 
 /// A revision, and a folder with copies of the files that a contract needs. The folder is removed
 /// on drop.
@@ -29,6 +34,8 @@ pub(super) struct Export {
     /// The top folder of the working tree.
     top: PathBuf,
     pub(super) folder: TempDir,
+    /// The last file that couldn't be copied. The contract may turn out not to need it.
+    pub(super) gap: RefCell<Option<Gap>>,
 }
 
 /// Links to folders can form a cycle, so those in a linked folder are skipped.
@@ -45,7 +52,7 @@ impl Export {
         })?;
         let id = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
         let tree = Tree::open(id, &top).map_err(|error| format!("failed to run git: {error}"))?;
-        Ok(Self { revision: revision.to_owned(), tree, top, folder })
+        Ok(Self { revision: revision.to_owned(), tree, top, folder, gap: RefCell::default() })
     }
 
     /// The path in the working tree that the path of an argument stands for. Nothing has to be
@@ -90,11 +97,16 @@ impl Export {
 
     /// Copies a contract with the files that it refers to, and returns its path in the copy.
     pub(super) fn contract(&self, file: &Path, overlays: &[PathBuf]) -> Result<PathBuf, String> {
-        let outside = || format!("`{}` is outside the git repository", file.display());
-        let path = self.in_repository(file).ok_or_else(outside)?;
+        let missing = |message: String| {
+            self.record(Gap::Uncommitted(file.to_owned()));
+            Err(message)
+        };
+        let Some(path) = self.in_repository(file) else {
+            return missing(format!("`{}` is outside the git repository", file.display()));
+        };
         match self.copy_contract(&path, overlays) {
             Ok(true) => Ok(self.folder.path().join(path)),
-            Ok(false) => Err(format!(
+            Ok(false) => missing(format!(
                 "`{}` does not exist in revision `{}`; if it's new, there is nothing to compare, \
                  and if it was moved, specify its old path",
                 path.display(),
@@ -110,7 +122,7 @@ impl Export {
         let Some(path) = self.in_repository(typed) else { return Ok(typed.to_owned()) };
         match self.copy(&path).map_err(|error| self.failure(&error))? {
             Object::Folder(_) => Ok(self.folder.path().join(path)),
-            // Git does not follow a link into a submodule.
+            // The revision may not have the link.
             Object::File(_) | Object::Missing => match typed.canonicalize() {
                 Ok(target) if target.starts_with(&self.top) && target != self.top.join(path) => {
                     self.include(&target)
@@ -222,9 +234,17 @@ impl Export {
             if overlays.iter().any(|overlay| overlay == file) {
                 return Disk.read(file, MAX_BYTES);
             }
-            let path =
-                file.strip_prefix(self.folder.path()).map_err(|_| io::ErrorKind::NotFound)?;
-            self.copy(path)?;
+            let Ok(path) = file.strip_prefix(self.folder.path()) else {
+                let path = config::relative(file, self.folder.path()).unwrap_or_default();
+                if !file.exists() && self.top.join(&path).is_file() {
+                    self.record(Gap::Uncommitted(path.into()));
+                }
+                return Err(io::ErrorKind::NotFound.into());
+            };
+            // A reference to a file that was never meant to be there is merely broken.
+            if matches!(self.copy(path)?, Object::Missing) && is_ignored(&self.top.join(path)) {
+                self.record(Gap::Uncommitted(path.to_owned()));
+            }
             Disk.read(file, MAX_BYTES)
         };
         Workspace::load_with_overlays(
@@ -248,7 +268,7 @@ impl Export {
             let path = below.join(&entry.path);
             let is_marker = MARKERS.iter().any(|marker| path.ends_with(marker));
             if entry.is_submodule() {
-                match self.tree.object(&path) {
+                match self.copy(&path) {
                     Ok(Object::Folder(submodule)) => {
                         std::fs::create_dir_all(self.folder.path().join(&path).join(".git"))?;
                         self.copy_protos(contract, &submodule, &path, links)?;
@@ -259,10 +279,16 @@ impl Export {
                     _ => {}
                 }
             } else if entry.has_extension(&["proto"]) || entry.path.ends_with(".counterpart.toml") || is_marker {
-                self.copy(&path)?;
+                if let Err(error) = self.copy(&path)
+                    && path.starts_with(contract)
+                {
+                    return Err(error);
+                }
             } else if entry.is_link()
                 && links == Links::Follow
-                && let Object::Folder(linked) = self.tree.object(&path)?
+                && let Object::Folder(linked) = self.object(&path).or_else(|error| {
+                    if path.starts_with(contract) { Err(error) } else { Ok(Object::Missing) }
+                })?
                 && !path
                     .ancestors()
                     .skip(1)
@@ -276,7 +302,7 @@ impl Export {
 
     /// Writes a file, or creates a folder without its content. A link becomes a copy of its target.
     fn copy(&self, path: &Path) -> io::Result<Object> {
-        let object = self.tree.object(path)?;
+        let object = self.object(path)?;
         let target = self.folder.path().join(path);
         match &object {
             Object::File(content) => write_with_folders(&target, content)?,
@@ -284,6 +310,24 @@ impl Export {
             Object::Missing => {}
         }
         Ok(object)
+    }
+
+    /// Fails for a file whose content git can't supply.
+    fn object(&self, path: &Path) -> io::Result<Object> {
+        let gap = match self.tree.object(path) {
+            Ok(Object::File(content)) if content.starts_with(LFS_POINTER) => {
+                Gap::Lfs(path.to_owned())
+            }
+            Ok(object) => return Ok(object),
+            Err(error) => Gap::Unfetched(error.to_string()),
+        };
+        let error = io::Error::other(gap.to_string());
+        self.record(gap);
+        Err(error)
+    }
+
+    fn record(&self, gap: Gap) {
+        self.gap.replace(Some(gap));
     }
 
     fn failure(&self, error: &io::Error) -> String {

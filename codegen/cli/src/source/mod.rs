@@ -11,8 +11,10 @@
 //! The generator reads only files, so the others are copied to a temporary folder. `owners` chooses
 //! the crate whose imports and options a document gets. `overlay_rules` decides which overlays
 //! apply, and `overlays` acts on that and tells the user. `versions` makes the two contracts of
-//! `diff` comparable, and `revision` finds the old ones for `diff --workspace`.
+//! `diff` comparable, and `revision` finds the old ones for `diff --workspace`. `gap` says why git
+//! can't supply a file.
 
+mod gap;
 mod git;
 mod overlay_rules;
 mod overlays;
@@ -31,13 +33,14 @@ use counterpart_document::load::{Disk, MAX_BYTES};
 use tempfile::TempDir;
 use url::Url;
 
+pub(crate) use self::gap::Gap;
 use self::git::Export;
 pub(crate) use self::overlay_rules::Command;
 use self::overlay_rules::Situation;
 use self::overlays::SavedOverlays;
 pub(crate) use self::overlays::print_note;
 use self::owners::Owners;
-pub(crate) use self::revision::Revision;
+pub(crate) use self::revision::{Failure, Revision};
 pub(crate) use self::versions::Versions;
 use crate::arguments::Format;
 use crate::remote::{self, Credentials, Download};
@@ -74,6 +77,8 @@ pub(crate) struct Source {
     pub(crate) owner: Option<Owner>,
     /// The crate's overlays that the contract is read without, such as those of a client.
     pub(crate) omitted_overlays: Vec<PathBuf>,
+    /// A file that git couldn't supply for a revision, which the contract may need.
+    pub(crate) gap: Option<Gap>,
     situation: Situation,
     saved_overlays: Vec<SavedOverlays>,
     download: Option<Download>,
@@ -248,6 +253,7 @@ impl Source {
             files,
             owner,
             omitted_overlays: Vec::new(),
+            gap: None,
             situation,
             saved_overlays,
             download: None,
@@ -287,12 +293,14 @@ impl Source {
             .in_revision(location, &crates)
             .map_err(|error| diagnostics::unreadable(error, location.format, &shown))?;
 
-        Self::new(location, owners)?.copied_from(export, revision)
+        let mut source = Self::new(location, owners)?;
+        source.copy_files(&export)?;
+        Ok(source.with_copy(export, revision))
     }
 
     /// Replaces the files with their copies from a revision.
-    fn copied_from(mut self, export: Export, revision: &str) -> Result<Self, String> {
-        self.take_overlays_from(&export)?;
+    fn copy_files(&mut self, export: &Export) -> Result<(), String> {
+        self.take_overlays_from(export)?;
         let files = &mut self.files;
         for path in std::iter::once(&mut files.first).chain(&mut files.others) {
             *path = export.contract(path, &files.overlays)?;
@@ -301,9 +309,13 @@ impl Source {
             let include = Include::new(argument);
             *argument = include.argument_for(&export.include(include.folder())?);
         }
+        Ok(())
+    }
 
+    /// Takes over the folder that [`copy_files`](Self::copy_files) has filled.
+    fn with_copy(self, export: Export, revision: &str) -> Self {
         let copy = TemporaryCopy { folder: export.folder, prefix: format!("{revision}:") };
-        Ok(Self { copy: Some(copy), ..self.with_overlays_decided() })
+        Self { copy: Some(copy), gap: export.gap.into_inner(), ..self.with_overlays_decided() }
     }
 
     /// The options with which the contract is read.

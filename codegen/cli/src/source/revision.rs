@@ -2,12 +2,23 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{Config, Inputs, Owner};
+use counterpart_build::Language;
+use counterpart_build::config::{Config, Contract, Inputs, Owner, Paths};
 
 use super::git::Export;
 use super::owners::Owners;
-use super::{Command, Location, Source, new_folder, with_prefix};
+use super::{Command, Gap, Location, Source, TemporaryCopy, Versions, new_folder, with_prefix};
 use crate::arguments::Format;
+
+/// The copy of its document that a crate from OpenAPI contains.
+const GENERATED: &str = "openapi.json";
+
+/// The reason why a crate has no old contract.
+pub(crate) enum Failure {
+    /// Its options name none.
+    Invalid(String),
+    Unavailable(Gap),
+}
 
 /// A crate's folder in the working tree, and its options at a revision or why they're unreadable.
 type StoredCrate = (PathBuf, Result<Config, String>);
@@ -40,10 +51,45 @@ impl Revision {
     }
 
     /// The contract of one of the [`crates`](Self::crates).
-    pub(crate) fn contract(&self, owner: &Owner) -> Result<Source, String> {
+    pub(crate) fn contract(&self, owner: &Owner) -> Result<Source, Failure> {
         let location = location_of(owner);
-        let source = Source::new(location, Owners::given(location))?;
-        source.copied_from(Export::new(&self.name, new_folder()?)?, &self.name)
+        let mut source =
+            Source::new(location, Owners::given(location)).map_err(Failure::Invalid)?;
+        let export = new_folder().and_then(|folder| Export::new(&self.name, folder));
+        let export = export.map_err(|error| Failure::Unavailable(Gap::Unfetched(error)))?;
+        if let Err(error) = source.copy_files(&export) {
+            return Err(Failure::Unavailable(export.gap.take().unwrap_or(Gap::Unfetched(error))));
+        }
+
+        // The revision's own options name the overlays, so none of them was added later.
+        let overlays = owner.overlays();
+        if source.files.overlays.len() < overlays.len()
+            && let Some(missing) = overlays.into_iter().find(|path| self.file(path).is_none())
+        {
+            return Err(Failure::Unavailable(Gap::Uncommitted(missing)));
+        }
+        Ok(source.with_copy(export, &self.name))
+    }
+
+    /// Compares the `openapi.json` of the `old` crate with the one that the `new` crate would get.
+    /// Returns `None` unless both have one, and are generated from an OpenAPI document.
+    ///
+    /// That file differs from its source, so it's never compared with one.
+    pub(crate) fn generated_documents(&self, old: &Owner, new: &Owner) -> Option<Versions> {
+        let build = new.for_generation(Contract::of_owner(Inputs::default(), new)?.build()).ok()?;
+        build.language().ok().filter(|language| *language == Language::OpenApi)?;
+        let files = build.generate(&mut |_| ()).ok()?.into_product().files;
+        let document = files.into_iter().find(|file| file.path == GENERATED)?;
+
+        let folder = new_folder().ok()?;
+        let path = folder.path().join(GENERATED);
+        std::fs::write(&path, document.text).ok()?;
+        let mut source = Source::of_crate(&of_generated_document(new)).ok()?;
+        source.files.first = path;
+        let prefix = new.folder.join("").display().to_string();
+        source.copy = Some(TemporaryCopy { folder, prefix });
+
+        Some(Versions { old: self.contract(&of_generated_document(old)).ok()?, new: source })
     }
 }
 
@@ -52,6 +98,15 @@ impl Source {
     pub(crate) fn of_crate(owner: &Owner) -> Result<Self, String> {
         Self::in_working_tree(location_of(owner))
     }
+}
+
+/// A crate whose contract is the `openapi.json` of `owner`, which has the result of its overlays
+/// and its selection.
+fn of_generated_document(owner: &Owner) -> Owner {
+    let mut options = owner.options.clone();
+    options.document = Paths(vec![GENERATED.to_owned()]);
+    (options.overlay, options.tag, options.operation) = Default::default();
+    Owner::new(&owner.folder, options)
 }
 
 fn location_of(owner: &Owner) -> Location<'_> {

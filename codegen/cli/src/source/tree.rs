@@ -6,7 +6,12 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use std::path::{Component, Path, PathBuf};
 use std::process::{Child, ChildStdout, Stdio};
 
+use counterpart_document::load::normalize;
+
 use crate::repository::{command, git_in};
+
+/// The number of links that a path may lead through, as on Linux.
+const MOST_LINKS: usize = 40;
 
 /// The files of one commit.
 pub(super) struct Tree {
@@ -15,7 +20,13 @@ pub(super) struct Tree {
     checkout: PathBuf,
     objects: RefCell<Objects>,
     /// Listed when a path is first missing, since that walks the whole tree.
-    submodules: OnceCell<Vec<Submodule>>,
+    detours: OnceCell<Detours>,
+}
+
+/// The entries behind which `git cat-file` may not find a file.
+struct Detours {
+    submodules: Vec<Submodule>,
+    links: Vec<Entry>,
 }
 
 struct Submodule {
@@ -51,7 +62,7 @@ impl Tree {
 
     fn new(root: Folder, checkout: &Path) -> io::Result<Self> {
         let objects = RefCell::new(Objects::start(root.repository.as_deref())?);
-        Ok(Self { root, checkout: checkout.to_owned(), objects, submodules: OnceCell::new() })
+        Ok(Self { root, checkout: checkout.to_owned(), objects, detours: OnceCell::new() })
     }
 
     pub(super) fn root(&self) -> &Folder {
@@ -61,6 +72,10 @@ impl Tree {
     /// Follows links. A path in a submodule that cannot be read is an error, and not a missing
     /// file.
     pub(super) fn object(&self, path: &Path) -> io::Result<Object> {
+        self.follow(path, MOST_LINKS)
+    }
+
+    fn follow(&self, path: &Path, links_left: usize) -> io::Result<Object> {
         if path == Path::new("") {
             return Ok(Object::Folder(self.root.clone()));
         }
@@ -69,28 +84,41 @@ impl Tree {
         if !matches!(object, Object::Missing) {
             return Ok(object);
         }
-        for submodule in self.submodules()? {
+        let Detours { submodules, links } = self.detours()?;
+        for submodule in submodules {
             let Ok(inside) = path.strip_prefix(&submodule.path) else { continue };
             let Some(tree) = &submodule.tree else {
                 return Err(io::Error::other(format!(
                     "submodule `{}` is not checked out or is missing the recorded commit; run \
-                     `git submodule update --init`, and `git fetch` inside the submodule",
+                     `git submodule update --init`, and `git fetch` inside the submodule, or set \
+                     `submodules: recursive` and `fetch-depth: 0` for `actions/checkout`",
                     submodule.path.display()
                 )));
             };
             return tree.object(inside);
         }
+
+        // Git doesn't follow a link into a submodule.
+        for link in links.iter().filter(|_| links_left > 0) {
+            let Ok(inside) = path.strip_prefix(&link.path) else { continue };
+            let Object::File(target) = self.objects.borrow_mut().read(&link.id)? else { break };
+            let target = Path::new(&link.path).with_file_name(&*String::from_utf8_lossy(&target));
+            return self.follow(&normalize(&target.join(inside)), links_left - 1);
+        }
         Ok(Object::Missing)
     }
 
-    fn submodules(&self) -> io::Result<&[Submodule]> {
-        if let Some(submodules) = self.submodules.get() {
-            return Ok(submodules);
+    fn detours(&self) -> io::Result<&Detours> {
+        if let Some(detours) = self.detours.get() {
+            return Ok(detours);
         }
-        let entries = self.root.list(&["-r"])?.into_iter().filter(Entry::is_submodule);
-        let submodules = entries
-            .map(|entry| Submodule { tree: self.open_submodule(&entry), path: entry.path.into() });
-        Ok(self.submodules.get_or_init(|| submodules.collect()))
+        let mut entries = self.root.list(&["-r"])?;
+        let submodules = entries.iter().filter(|entry| entry.is_submodule()).map(|entry| {
+            Submodule { tree: self.open_submodule(entry), path: PathBuf::from(&entry.path) }
+        });
+        let submodules = submodules.collect();
+        entries.retain(Entry::is_link);
+        Ok(self.detours.get_or_init(|| Detours { submodules, links: entries }))
     }
 
     fn open_submodule(&self, entry: &Entry) -> Option<Self> {

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{Contract, Owner, Purpose};
+use counterpart_build::config::{Config, Contract, Owner, Purpose};
 use counterpart_build::{Build, Diff, Include};
 
 use super::overlay_rules::{Decision, Role, Situation, decide};
@@ -43,8 +43,15 @@ impl Versions {
 
     /// `ids` are those in the accept file.
     pub(crate) fn compare(&self, ids: &[&str]) -> Result<Diff, String> {
-        let new = build_to_compare(&self.new, &self.old)?;
-        Ok(new.diff_with_ids(&build_to_compare(&self.old, &self.new)?, ids)?)
+        let mut new = build_to_compare(&self.new, &self.old)?;
+        let mut old = build_to_compare(&self.old, &self.new)?;
+        // A named document is compared as a whole, whichever crates use it.
+        let project = self.new.owner.as_ref().filter(|_| self.new.situation.role == Role::Project);
+        if let Some(client) = project.filter(|owner| !owner.has_server()) {
+            old = with_selection(old, self.old.options().unwrap_or(&client.options));
+            new = with_selection(new, &client.options);
+        }
+        Ok(new.diff_with_ids(&old, ids)?)
     }
 
     /// Like [`Source::shown`], for both versions.
@@ -82,6 +89,10 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
         Some(options) => options.apply(build, Purpose::Compare),
         None => Ok(build),
     }
+}
+
+fn with_selection(build: Build, options: &Config) -> Build {
+    options.operation.0.iter().fold(options.tag.0.iter().fold(build, Build::tag), Build::operation)
 }
 
 /// The argument of a version. `REVISION:` takes the path of the other one, if that has any.

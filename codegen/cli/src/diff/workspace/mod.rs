@@ -9,6 +9,7 @@ mod report;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
+use counterpart_build::config::Owner;
 use counterpart_diagnostic::render::escape;
 
 use self::pairs::{Crate, Pairs};
@@ -18,7 +19,7 @@ use super::comparison::{Comparison, Obstacle};
 use super::{Diff, Format, entries};
 use crate::exit_status::ExitStatus;
 use crate::project::exists;
-use crate::source::{Revision, Source, Versions};
+use crate::source::{Failure, Gap, Revision, Source, Versions};
 use crate::{repository, shell};
 
 /// The name of a crate's accept file, next to its `counterpart.toml`.
@@ -66,8 +67,14 @@ impl Run<'_> {
         let Err(obstacle) = self.compare(&section) else { return };
 
         let path = escape(&new.path()).into_owned();
-        if matches!(obstacle, Obstacle::New(_)) && accept_file.is_some() {
+        if section.fails_for(&obstacle) {
             eprintln!("error: failed to compare `{path}`: {}", obstacle.message());
+            if matches!(&obstacle, Obstacle::Unavailable(gap) if gap.is_permanent()) {
+                eprintln!(
+                    "  help: for an OpenAPI document, committing the crate's `openapi.json` is \
+                     enough; remove `{path}/{ACCEPT_FILE}` until the base branch has the file"
+                );
+            }
             self.unreadable.push(format!("`{path}`"));
         } else {
             eprintln!("warning: failed to compare `{path}`: {}", obstacle.message());
@@ -87,19 +94,19 @@ impl Run<'_> {
             return Ok(());
         };
 
+        let old_file = self.revision.file(&old.folder.join(ACCEPT_FILE));
+        if let Some((accepted, old_file)) = accepted.as_mut().zip(old_file) {
+            accepted.inherit(&old_file);
+        }
         let comparison = match self.read_versions(old, section.subject, accepted.as_ref()) {
             Ok(comparison) => comparison,
-            Err(message) => {
+            Err(obstacle) => {
                 check_readable(section.subject, format)?;
-                return Err(Obstacle::Old(message));
+                return Err(obstacle);
             }
         };
         comparison.print_diagnostics(format);
 
-        let old_file = self.revision.file(&old.folder.join(ACCEPT_FILE));
-        if let Some((accepted, old_file)) = accepted.as_mut().zip(old_file) {
-            accepted.mark_inherited(&old_file);
-        }
         let mut findings = comparison.findings()?;
         match &accepted {
             Some(accepted) => comparison.judge(&mut findings, self.arguments, Some(accepted)),
@@ -118,9 +125,38 @@ impl Run<'_> {
         old: &Crate,
         new: &Crate,
         accepted: Option<&Accepted>,
-    ) -> Result<Comparison, String> {
-        let old = self.revision.contract(old.owner.as_ref()?)?;
-        Comparison::new(Versions { old, new: Source::of_crate(new.owner.as_ref()?)? }, accepted)
+    ) -> Result<Comparison, Obstacle> {
+        let old = old.owner.as_ref().map_err(|error| Obstacle::Old(error.clone()))?;
+        let new = new.owner.as_ref().map_err(|error| Obstacle::New(error.clone()))?;
+        match self.read_sources(old, new, accepted) {
+            // Only a gap that every clone has, so that IDs are the same in CI and locally.
+            Err(Obstacle::Unavailable(gap)) if gap.is_permanent() => {
+                let versions = self.revision.generated_documents(old, new);
+                let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
+                comparison.ok_or(Obstacle::Unavailable(gap))
+            }
+            result => result,
+        }
+    }
+
+    fn read_sources(
+        &self,
+        old: &Owner,
+        new: &Owner,
+        accepted: Option<&Accepted>,
+    ) -> Result<Comparison, Obstacle> {
+        let old = self.revision.contract(old).map_err(|failure| match failure {
+            Failure::Invalid(message) => Obstacle::Old(message),
+            Failure::Unavailable(gap) => Obstacle::Unavailable(gap),
+        })?;
+        // A directory of generated files is committed without them.
+        if old.files.first.is_dir() && old.files.build().language().is_err() {
+            return Err(Obstacle::Unavailable(Gap::Uncommitted(old.path)));
+        }
+
+        let new = Source::of_crate(new).map_err(Obstacle::New)?;
+        let comparison = Comparison::new(Versions { old, new }, accepted).map_err(Obstacle::Old)?;
+        comparison.gap().map_or(Ok(comparison), |gap| Err(Obstacle::Unavailable(gap)))
     }
 
     fn finish(self) -> Result<ExitStatus, String> {
@@ -132,7 +168,8 @@ impl Run<'_> {
                 eprintln!(
                     "\nerror: some contract changes haven't been accepted\n  \
                      help: check that callers and handlers are ready for them, then add these \
-                     lines to `{}`, with a reason after each ID:\n\n{lines}",
+                     lines to `{}`, with a reason after each ID, even if it has them for an \
+                     earlier change:\n\n{lines}",
                     escape(&file.to_string_lossy())
                 );
             }

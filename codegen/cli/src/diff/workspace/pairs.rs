@@ -1,10 +1,12 @@
 //! Pairs the crates of a workspace with those of a revision.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, Config, Owner, Side, Workspace, package_name};
 
-use crate::project::normalized;
+use super::ACCEPT_FILE;
+use crate::project::{exists, normalized};
 use crate::source::Revision;
 
 /// A generated crate in the working tree or in a revision.
@@ -53,6 +55,8 @@ impl Pairs {
         pair(&mut current, &mut old, |new, old| new.name == old.name && new.folder == old.folder);
         pair(&mut current, &mut old, |new, old| new.name == old.name);
         pair(&mut current, &mut old, |new, old| new.folder == old.folder);
+        pair(&mut current, &mut old, |new, old| new.is_same_kind(old) && new.reads_like(old));
+        pair_leftovers(&mut current, &mut old, revision);
         Ok(Self { current, removed: old })
     }
 }
@@ -72,6 +76,24 @@ impl Crate {
         Some(Self { folder, name, owner })
     }
 
+    /// Returns true if both crates have a contract at the same path.
+    fn reads_like(&self, other: &Self) -> bool {
+        let (Ok(own), Ok(other)) = (&self.owner, &other.owner) else { return false };
+        own.documents() == other.documents()
+    }
+
+    /// The names of the contract's files, without their directories.
+    fn file_names(&self) -> Vec<OsString> {
+        let documents = self.owner.iter().flat_map(Owner::documents);
+        documents.filter_map(|path| path.file_name().map(ToOwned::to_owned)).collect()
+    }
+
+    /// Returns false if only one of the crates has a server.
+    fn is_same_kind(&self, other: &Self) -> bool {
+        let (Ok(own), Ok(other)) = (&self.owner, &other.owner) else { return true };
+        own.has_server() == other.has_server()
+    }
+
     /// The folder as reports show it.
     pub(super) fn path(&self) -> String {
         let path = self.folder.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
@@ -87,5 +109,22 @@ fn pair(
 ) {
     for (new, old) in current.iter_mut().filter(|(_, old)| old.is_none()) {
         *old = unpaired.iter().position(|old| is_match(new, old)).map(|at| unpaired.remove(at));
+    }
+}
+
+/// Takes a new crate with an accept file for a removed one that had one too, since git records no
+/// renames. A wrong guess only asks for acceptance, whereas no guess would turn the check off.
+fn pair_leftovers(
+    current: &mut [(Crate, Option<Crate>)],
+    unpaired: &mut Vec<Crate>,
+    revision: &Revision,
+) {
+    for (new, old) in current.iter_mut().filter(|(_, old)| old.is_none()) {
+        if exists(&new.folder.join(ACCEPT_FILE)) {
+            let was_checked = |old: &Crate| revision.file(&old.folder.join(ACCEPT_FILE)).is_some();
+            let candidates = (0..).zip(&*unpaired).filter(|(_, old)| was_checked(old));
+            let best = candidates.min_by_key(|(_, old)| old.file_names() != new.file_names());
+            *old = best.map(|(at, _)| at).map(|at| unpaired.remove(at));
+        }
     }
 }

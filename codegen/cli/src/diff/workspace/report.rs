@@ -119,8 +119,14 @@ impl Section<'_> {
             Outcome::Compared(findings, _) => ("compared", Some(json::object(findings)), None),
             Outcome::New => ("new", None, None),
             Outcome::Removed => ("removed", None, None),
-            Outcome::Unreadable(Obstacle::Old(error)) => ("old-unreadable", None, Some(error)),
-            Outcome::Unreadable(Obstacle::New(error)) => ("unreadable", None, Some(error)),
+            Outcome::Unreadable(obstacle) => {
+                let status = match obstacle {
+                    Obstacle::Old(_) => "old-unreadable",
+                    Obstacle::Unavailable(_) => "old-unavailable",
+                    Obstacle::New(_) => "unreadable",
+                };
+                (status, None, Some(obstacle.message()))
+            }
         };
         json!({
             "name": self.subject.name,
@@ -137,9 +143,14 @@ impl Section<'_> {
     fn fails(&self, outcome: &Outcome<'_>) -> bool {
         match outcome {
             Outcome::Compared(findings, _) => findings.fails(),
-            Outcome::Unreadable(Obstacle::New(_)) => self.accept_file.is_some(),
-            Outcome::Unreadable(Obstacle::Old(_)) | Outcome::New | Outcome::Removed => false,
+            Outcome::Unreadable(obstacle) => self.fails_for(obstacle),
+            Outcome::New | Outcome::Removed => false,
         }
+    }
+
+    /// Errors in the old version must not block the change that repairs them.
+    pub(super) fn fails_for(&self, obstacle: &Obstacle) -> bool {
+        self.accept_file.is_some() && !matches!(obstacle, Obstacle::Old(_))
     }
 
     /// Sentences about the crate itself, which precede its changes.
@@ -151,6 +162,9 @@ impl Section<'_> {
             (Outcome::Removed, _) => Some("This crate was removed.".into()),
             (Outcome::Unreadable(Obstacle::Old(_)), _) => {
                 Some("Failed to compare this contract with its old version; see the log.".into())
+            }
+            (Outcome::Unreadable(Obstacle::Unavailable(gap)), _) => {
+                Some(format!("Failed to compare this contract: {gap}."))
             }
             (Outcome::Unreadable(Obstacle::New(_)), _) => {
                 Some("Failed to compare this contract because of errors; see the log.".into())

@@ -191,7 +191,7 @@ fn markdown_fits_into_a_comment_and_begins_with_what_breaks() {
     let folder = folder_with(&[("old.json", &document(0, 9)), ("new.json", &document(400, 3))]);
     let printed = run(&folder, "diff old.json new.json --format markdown", 1);
     assert!((50_000..65_536).contains(&printed.len()), "{}", printed.len());
-    assert_eq!(printed.lines().find(|line| line.starts_with("### ")), Some("### Breaking"));
+    assert_eq!(printed.lines().find(|line| line.starts_with("### ")), Some("### Needs acceptance"));
     assert!(
         printed.contains("more entries do not fit")
             && printed.contains("\nmajor version bump required")

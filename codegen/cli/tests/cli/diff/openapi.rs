@@ -88,3 +88,47 @@ fn a_schema_that_moves_to_another_file_is_not_removed() {
         );
     }
 }
+
+#[test]
+fn regrouped_query_parameters_are_compared_by_their_names_on_the_wire() {
+    let document = |parameters: &str| {
+        let parameters =
+            parameters.replace("TEXT", "{ type: string }").replace("name:", "in: query, name:");
+        format!(
+            "openapi: 3.1.0\ninfo: {{ title: Api, version: 1.0.0 }}\npaths:\n  /a: {{ get: {{ \
+             parameters: [{parameters}], responses: {{ '204': {{ description: Done. }} }} }} }}"
+        )
+    };
+    let apart = "{ name: filter, schema: { properties: { a: TEXT } } }, { name: b, schema: TEXT }";
+    let both = "schema: { properties: { a: TEXT, b: TEXT } }";
+    let map = "schema: { type: object, additionalProperties: TEXT }";
+    let worst = |old: &str, new: &str| {
+        let found = check("openapi.yaml", &document(old), &document(new));
+        assert!(!found.contains("not compared"), "{found}");
+        ["[callers", "[implementations", "[rust-names"]
+            .into_iter()
+            .find(|party| found.contains(party))
+    };
+
+    for (old, new) in [
+        (apart, format!("{{ name: filter, {both} }}")),
+        (apart, apart.replace("filter", "options")),
+        (apart, "{ name: a, schema: TEXT }, { name: b, schema: TEXT }".to_owned()),
+        (&format!("{{ name: filter, {map} }}"), format!("{{ name: options, {map} }}")),
+    ] {
+        assert_eq!([worst(old, &new), worst(&new, old)], [Some("[rust-names"); 2], "{new}");
+    }
+    for new in [
+        format!("{{ name: filter, style: deepObject, explode: true, {both} }}"),
+        format!("{{ name: filter, explode: false, {both} }}"),
+        "{ name: options, schema: { properties: { b: TEXT } } }".to_owned(),
+        "{ name: filter, schema: { properties: { a: TEXT, b: { type: integer } } } }".to_owned(),
+    ] {
+        assert_eq!(worst(apart, &new), Some("[callers"), "{new}");
+    }
+
+    // `?b=1` alone was valid.
+    let [old, new] = [apart, &format!("{{ name: filter, {both} }}")]
+        .map(|text| text.replace("{ properties", "{ required: [a], properties"));
+    assert_eq!(worst(&old, &new), Some("[callers"));
+}

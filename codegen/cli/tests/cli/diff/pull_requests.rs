@@ -163,3 +163,120 @@ fn annotations_are_in_the_file_that_has_changed() {
     write(&folder, &[(schemas, &old.replace("maxLength: 5", "maxLength: 3"))]);
     assert_eq!(places("openapi.yaml main:"), ["file=api/schemas.yaml,line=1,col=1"]);
 }
+
+/// The headings of a Markdown report, and its summary.
+fn outline(folder: &std::path::Path, flags: &str, code: i32) -> String {
+    let report = run(folder, &format!("diff old.yaml new.yaml --format markdown{flags}"), code);
+    let lines = report.lines().filter(|line| line.starts_with("### ") || line.contains(" change"));
+    lines.skip(1).filter(|line| !line.contains("bump")).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn the_headings_say_what_needs_acceptance() {
+    let new = pets("1.1.0", 9).replace("name:", "age: { type: integer }\n                name:");
+    let folder = folder_with(&[("old.yaml", &pets("1.0.0", 9)), ("new.yaml", &new)]);
+    let summary = "1 change: 1 is safe for callers";
+
+    assert_eq!(outline(&folder, "", 0), format!("{summary}\n### No action needed"));
+    assert_eq!(
+        outline(&folder, " --fail-on handlers", 1),
+        format!("{summary}; 1 needs acceptance\n### Needs acceptance")
+    );
+    let line = run(&folder, "diff old.yaml new.yaml --fail-on handlers --format accepted", 1);
+    write(&folder, &[("accepted.txt", &line)]);
+    assert_eq!(
+        outline(&folder, " --fail-on handlers --accept accepted.txt", 0),
+        format!("{summary} (1 accepted)\n### Accepted")
+    );
+}
+
+#[test]
+fn a_newly_public_operation_is_not_called_safe() {
+    let old = pets("1.0.0", 9)
+        + "security: [{ key: [] }]
+components: { securitySchemes: { key: { type: http, scheme: bearer } } }";
+    for security in ["[]", "[{ key: [] }, {}]"] {
+        let new = old.replace("addPet\n", &format!("addPet\n      security: {security}\n"));
+        let folder = folder_with(&[("old.yaml", &old), ("new.yaml", &new)]);
+        for format in ["text", "markdown", "github"] {
+            let output = run(&folder, &format!("diff old.yaml new.yaml --format {format}"), 0);
+            assert!(output.contains("so anyone can now call it"), "{output}");
+            assert!(output.contains("1 makes an operation public"), "{output}");
+            assert!(!output.contains("safe") && !output.contains("No action"), "{output}");
+        }
+    }
+}
+
+#[test]
+fn removing_a_protection_affects_handlers_but_adding_one_does_not() {
+    let document = "openapi: 3.1.0
+info: { title: Users, version: 1.0.0 }
+paths:
+  /me:
+    put:
+      requestBody: { content: &user { application/json: { schema: { properties: { a: { MARK } } } } } }
+      responses: { '200': { description: A., content: *user } }";
+    let protos = "syntax = 'proto3'; import 'google/api/field_behavior.proto';
+        service Users { rpc Put(User) returns (User); } message User { string a = 1 MARK; }";
+    let secret = "x-counterpart: { secret: true }";
+    let (text, object) = ("type: string", "properties: { b: { type: string } }");
+    for (extension, marked, plain, can_be_added) in [
+        ("yaml", format!("{text}, writeOnly: true"), text, false),
+        ("yaml", format!("{text}, format: password"), text, true),
+        ("yaml", format!("{text}, {secret}"), text, true),
+        ("yaml", format!("{object}, {secret}"), object, true),
+        ("proto", "[debug_redact = true]".to_owned(), "", true),
+        ("proto", "[(google.api.field_behavior) = OUTPUT_ONLY]".to_owned(), "", true),
+        ("proto", "[(google.api.field_behavior) = INPUT_ONLY]".to_owned(), "", true),
+    ] {
+        let contract = if extension == "yaml" { document } else { protos };
+        let [old, new] = ["old", "new"].map(|side| format!("{side}/api.{extension}"));
+        let [marked, plain] = [&*marked, plain].map(|mark| contract.replace("MARK", mark));
+        let folder = folder_with(&[(&old, &marked), (&new, &plain)]);
+
+        run(&folder, &format!("diff {old} {new}"), 0);
+        run(&folder, &format!("diff {old} {new} --fail-on handlers"), 1);
+        // `writeOnly` takes a property out of responses.
+        run(&folder, &format!("diff {new} {old} --fail-on handlers"), i32::from(!can_be_added));
+    }
+}
+
+#[test]
+fn ids_from_unsigned_integers_still_match() {
+    let document = |length: u32, limit: &str| {
+        let path = |name: &str, schema: &str| {
+            format!(
+                "  /{name}: {{ put: {{ requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}, \
+                 responses: {{ '204': {{ description: Done. }} }} }} }}\n"
+            )
+        };
+        let object = |format: &str| {
+            format!(
+                "{{ properties: {{ n: {{ type: integer, minimum: 0{format} }}, \
+                 s: {{ type: string, maxLength: {length} }} }} }}"
+            )
+        };
+        "openapi: 3.1.0\ninfo: { title: Counts, version: 1.0.0 }\npaths:\n".to_owned()
+            + &path("a", &object(""))
+            + &path("b", &object(", format: int64"))
+            + &path("c", &format!("{{ type: integer, minimum: 0{limit} }}"))
+    };
+    // 0.1.12 printed these. `/a` and `/b` had a type each, and `/c` had a maximum.
+    let lengths =
+        ["82c6164a6b1c", "b4e7917402af"].map(|hash| format!("max-length-decreased:{hash}"));
+    for (limit, hash) in [(", maximum: 5", "3b4422877a51"), (", format: int32", "b4b01eaefc49")] {
+        let ids = [&lengths[0], &lengths[1], &format!("maximum-decreased:{hash}")]
+            .map(|id| format!("request-{id}@1.0.0"));
+        let folder =
+            folder_with(&[("old.yaml", &document(9, "")), ("new.yaml", &document(3, limit))]);
+
+        for omitted in 0..=ids.len() {
+            let kept = ids.iter().enumerate().filter(|(at, _)| *at != omitted);
+            let kept: Vec<&str> = kept.map(|(_, id)| id.as_str()).collect();
+            write(&folder, &[("accepted.txt", &kept.join("\n"))]);
+            let code = i32::from(omitted < ids.len());
+            let output = run(&folder, "diff old.yaml new.yaml --accept accepted.txt", code);
+            assert!(!output.contains("doesn't match any change"), "{output}");
+        }
+    }
+}

@@ -32,7 +32,7 @@ pub(crate) fn repository(files: &[(&str, &str)]) -> PathBuf {
 }
 
 /// Commits a submodule with these files, and returns its folder.
-fn add_submodule(folder: &Path, path: &str, files: &[(&str, &str)]) -> PathBuf {
+pub(crate) fn add_submodule(folder: &Path, path: &str, files: &[(&str, &str)]) -> PathBuf {
     let submodule = folder.join(path);
     write(&submodule, files);
     git(&submodule, "init --quiet");

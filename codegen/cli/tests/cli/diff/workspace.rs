@@ -83,7 +83,7 @@ fn a_moved_crate_is_compared_with_the_removed_one_of_its_name() {
 }
 
 #[test]
-fn only_an_unreadable_new_version_with_an_accept_file_fails() {
+fn an_accept_file_makes_an_unreadable_version_fail_unless_it_is_being_repaired() {
     let broken_reference = pets("1.0.0", 9).replace("type: string", "$ref: gone.yaml");
     for (file, content) in [
         ("pets.yaml", "openapi: ["),
@@ -103,7 +103,11 @@ fn only_an_unreadable_new_version_with_an_accept_file_fails() {
         commit(&root);
         assert_eq!(statuses(&root, 2), "api unreadable fails, client unreadable");
         git(&root, "checkout --quiet HEAD^ -- .");
-        assert_eq!(statuses(&root, 0), "api old-unreadable, client old-unreadable");
+        if content.contains("gone.yaml") {
+            assert_eq!(statuses(&root, 2), "api old-unavailable fails, client old-unavailable");
+        } else {
+            assert_eq!(statuses(&root, 0), "api old-unreadable, client old-unreadable");
+        }
     }
 }
 
@@ -146,4 +150,57 @@ fn invalid_input_fails() {
 
     write(&root, &[("api/accepted-changes.txt", "everything")]);
     assert!(run(&root, DIFF, 2).contains("accepted-changes.txt:1: expected a change ID"));
+
+    let appended = "# Why.\r\n".encode_utf16().flat_map(u16::to_le_bytes);
+    let mixed: Vec<u8> = "# Reviewed.\n".bytes().chain(appended).collect();
+    fs::write(root.join("api/accepted-changes.txt"), mixed).unwrap();
+    assert!(run(&root, DIFF, 2).contains("accepted-changes.txt:2: the file mixes encodings"));
+}
+
+#[test]
+fn an_old_line_does_not_accept_the_same_change_again() {
+    let root = workspace();
+    write(&root, &[("api/pets.yaml", &pets("1.0.0", 3))]);
+    let line = stdout(&root, "accepted").trim_end().to_owned();
+    write(&root, &[("api/accepted-changes.txt", &format!("{line} first\n"))]);
+    run(&root, DIFF, 0);
+    write(&root, &[("api/pets.yaml", &pets("1.0.0", 9))]);
+    commit(&root);
+
+    write(&root, &[("api/pets.yaml", &pets("1.0.0", 3))]);
+    assert!(run(&root, DIFF, 1).contains("even if it has them for an earlier change"));
+    write(&root, &[("api/accepted-changes.txt", &format!("{line} second\n{line} first\n"))]);
+    assert!(run(&root, DIFF, 0).contains("reason: second"));
+
+    write(&root, &[("api/accepted-changes.txt", "exempt rule=request-max-length-decreased")]);
+    write(&root, &[("api/pets.yaml", &pets("1.0.0", 9))]);
+    commit(&root);
+    write(&root, &[("api/pets.yaml", &pets("1.0.0", 3))]);
+    run(&root, DIFF, 0);
+}
+
+#[test]
+fn a_client_is_only_told_about_its_own_operations() {
+    let other =
+        "  /toys: { get: { operationId: listToys, responses: { '204': { description: A. } } } }
+components: { schemas: { Toy: { type: object } } }";
+    let root = repository(&[
+        ("Cargo.toml", "[workspace]"),
+        (
+            "api/counterpart.toml",
+            "document = '../pets.yaml'\nonly = 'client'\noperation = 'addPet'",
+        ),
+        ("pets.yaml", &(pets("1.0.0", 9) + other)),
+    ]);
+
+    write(&root, &[("pets.yaml", &pets("1.0.0", 9))]);
+    for command in [DIFF, "diff main:"] {
+        let printed = run(&root, command, 0);
+        assert!(printed.contains("no changes") && !printed.contains("2.0.0"), "{printed}");
+    }
+    assert!(run(&root, "diff main: pets.yaml", 1).contains("listToys"));
+
+    write(&root, &[("pets.yaml", &pets("1.0.0", 3).replace("addPet", "createPet"))]);
+    let printed = run(&root, "diff main:", 1);
+    assert!(printed.contains("2 changes") && printed.contains("from 9 to 3"), "{printed}");
 }

@@ -5,6 +5,7 @@
 
 mod foreign_types;
 mod replace;
+mod repositories;
 mod validation;
 mod workflow;
 
@@ -243,7 +244,7 @@ properties: { id: { type: string, readOnly: true }, sku: { type: string } }";
 
         edit(&folder.join("order.yaml"), "sku", "site");
         let notes = notes(&folder, &[]);
-        let expected = format!("`{constructor}::new` now takes `site` instead of `sku`");
+        let expected = format!("`{constructor}::new` now takes `(site)` instead of `(sku)`");
         assert!(notes.contains(&expected), "{notes}");
     }
 }

@@ -18,7 +18,7 @@ use crate::workspace::run;
 const ACCEPT_FILE: &str = "api/accepted-changes.txt";
 const VALIDATE: &str = "buf/validate/validate.proto";
 
-const PETS: &str = "openapi: 3.1.0
+pub(super) const PETS: &str = "openapi: 3.1.0
 info: { title: Pets, version: 1.0.0 }
 paths:
   /pets:
@@ -77,7 +77,8 @@ const PROTO_CHANGES: [Change; 7] = [
 /// file in `variable`, and its log.
 fn run_step(root: &Path, step: &str, variable: &str, code: i32) -> (String, String) {
     let workflow = read(root, ".github/workflows/ci.yml");
-    let (_, script) = workflow.split_once(&format!("- {step}\n        run: |\n")).unwrap();
+    let (_, step) = workflow.split_once(&format!("- {step}\n")).unwrap();
+    let (_, script) = step.split_once("        run: |\n").unwrap();
     let script = script.split("\n      - ").next().unwrap();
     let programs = Path::new(env!("CARGO_BIN_EXE_counterpart")).parent().unwrap();
     let file = tempfile::NamedTempFile::new().unwrap();
@@ -95,7 +96,7 @@ fn run_step(root: &Path, step: &str, variable: &str, code: i32) -> (String, Stri
 }
 
 /// Returns the summary and the log of the `contract-changes` job.
-fn run_check(root: &Path, code: i32) -> (String, String) {
+pub(super) fn run_check(root: &Path, code: i32) -> (String, String) {
     run_step(root, "name: Check and summarize the changes", "GITHUB_STEP_SUMMARY", code)
 }
 
@@ -163,7 +164,10 @@ fn check_pull_requests(subdirectory: &str, file: &str, contract: &str, changes: 
         commit(root);
         if *fails {
             let (summary, log) = run_check(root, 1);
-            assert!(summary.contains("### Breaking") && summary.contains("id: `"), "{summary}");
+            assert!(
+                summary.contains("### Needs acceptance") && summary.contains("id: `"),
+                "{summary}"
+            );
 
             let lines = log.split("\n\n").find(|block| block.starts_with("# ")).unwrap();
             let command = log.split_once("run `counterpart ").unwrap().1.split('`').next().unwrap();
@@ -212,7 +216,7 @@ fn check_summary(subdirectory: &str) {
     let summary = format!("\n{}", run_check(root, 1).0);
     let sections: Vec<&str> = summary.split("\n# ").skip(1).collect();
     let expected = [
-        ("`api`", "### Breaking"),
+        ("`api`", "### Needs acceptance"),
         ("`billing-api`", "This crate is new"),
         ("`shop-api`", "`shop.Order.dry_run`"),
         ("`zoo-api`", "Failed to compare"),

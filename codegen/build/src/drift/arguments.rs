@@ -10,17 +10,17 @@ use super::advice::ARGUMENTS_CHANGED;
 use super::first_few;
 use crate::settings::Settings;
 
-/// Returns one change for all functions that have the same first difference.
+/// Returns one change for all functions that have the same old and new arguments.
 pub(super) fn changes(settings: &Settings, old: &Contract, new: &Contract) -> Vec<Change> {
     let [old, new] = [old, new].map(|contract| signatures(contract, &settings.emit_options()));
     let mut functions = BTreeMap::<String, Vec<String>>::new();
     for (function, after) in &new {
-        if let Some(before) = old.get(function).filter(|before| before.len() == after.len())
-            && let Some((was, is)) = before.iter().zip(after).find(|(was, is)| was != is)
+        if let Some(before) = old.get(function)
+            && before.len() == after.len()
+            && before != after
         {
-            let is_reordered = before.contains(is) && after.contains(was);
-            let relation = if is_reordered { "before" } else { "instead of" };
-            let difference = format!("`{is}` {relation} `{was}`");
+            let difference =
+                format!("`({})` instead of `({})`", after.join(", "), before.join(", "));
             functions.entry(difference).or_default().push(format!("`{function}`"));
         }
     }

@@ -47,6 +47,16 @@ impl Needs {
             has_webhooks,
         }
     }
+
+    /// The line that makes included modules name the features that their package must enable.
+    pub(crate) fn check(&self, options: &Options) -> Option<String> {
+        let server = self.server.iter().filter(|_| options.sides.server());
+        let checked = self.features.iter().chain(server).copied();
+        let names: Vec<&str> =
+            checked.filter(|name| ["cursors", "pattern", "xml"].contains(name)).collect();
+        (!names.is_empty())
+            .then(|| format!("counterpart::requires_features!({});", names.join(", ")))
+    }
 }
 
 /// `Cargo.toml` of a generated crate.

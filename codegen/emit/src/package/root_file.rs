@@ -2,6 +2,7 @@
 
 use counterpart_model::{Contract, Node, Type};
 
+use super::manifest::Needs;
 use super::{front_page, sdk, version};
 use crate::context::deprecation;
 use crate::context::layout::{Modules, condition};
@@ -102,6 +103,9 @@ pub(crate) fn root_file(contract: &Contract, modules: &Modules<'_>, files: &[Fil
     }
     sheet.blank();
     sheet.line(version::runtime_check("counterpart", options));
+    if !is_crate && let Some(check) = Needs::new(contract).check(options) {
+        sheet.line(check);
+    }
     borrowed::print_undeclared_guard(options, &mut sheet);
     servers(contract, (!is_crate).then_some(UNUSED_ALLOWANCE), &mut sheet);
     let path = if is_crate { "lib.rs" } else { "mod.rs" };

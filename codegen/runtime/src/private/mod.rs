@@ -17,6 +17,7 @@
 //! each hidden item that it names stays. What only the expansion of a macro names may change with
 //! that macro.
 
+mod features;
 mod functions;
 #[cfg(any(feature = "client", feature = "server"))]
 mod http_macros;
@@ -29,6 +30,9 @@ pub mod names {
     #[cfg(feature = "serde")]
     pub mod bridge {
         pub use crate::types::serde_bridge::*;
+    }
+    pub mod features {
+        pub use crate::private::features::*;
     }
     /// For the prelude of included modules, which cannot ask for the features of the runtime.
     pub mod serving {

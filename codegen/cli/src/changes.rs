@@ -1,10 +1,10 @@
 //! Changes to a user's project that happen completely or not at all.
 
 use std::fs;
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::write;
+use counterpart_build::{config, write};
 
 use crate::project::exists;
 
@@ -75,17 +75,22 @@ impl Changes {
     }
 
     /// The user's own files come last, so that an interrupted run leaves a project that builds.
+    /// `init` recognizes such a run by a `counterpart.toml` whose manifests haven't followed.
     fn write<'c>(&'c self, done: &mut Vec<Done<'c>>) -> Result<(), String> {
-        for (path, content) in &self.created {
+        let mut created: Vec<_> = self.created.iter().collect();
+        created.sort_by_key(|(path, _)| {
+            let is_manifest = path.ends_with("Cargo.toml");
+            (!path.ends_with(config::FILE), is_manifest, path == Path::new("Cargo.toml"))
+        });
+        for (path, content) in created {
             let is_missing = |folder: &&Path| !folder.as_os_str().is_empty() && !exists(folder);
             let missing: Vec<&Path> = path.ancestors().skip(1).take_while(is_missing).collect();
             for folder in missing.into_iter().rev() {
                 fs::create_dir(folder).map_err(fault(folder))?;
                 done.push(Done::Folder(folder));
             }
-            let mut file = fs::File::create_new(path).map_err(fault(path))?;
+            write::replace(path, content).map_err(fault(path))?;
             done.push(Done::File(path));
-            file.write_all(content).map_err(fault(path))?;
         }
 
         for edit in &self.edits {

@@ -44,16 +44,18 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
         arguments.format,
     )?;
     let target = Target::new(&arguments.options)?;
-    generate_crate(&target, arguments, &mut Surveys::default(), &|| print_usage(&target.folder))
+    let after_creation = |generation: &Generation| print_usage(&target.folder, generation);
+    generate_crate(&target, arguments, &mut Surveys::default(), &after_creation)
 }
 
 /// Prints how to depend on a new crate, with the optional features that most programs need.
-fn print_usage(folder: &Path) {
+fn print_usage(folder: &Path, generation: &Generation) {
     let path = shell::quoted(&folder.to_string_lossy());
     eprintln!("use it in your crate with `cargo add --path {path}`");
 
-    let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
-    let manifest: toml::Table = manifest.parse().unwrap_or_default();
+    let manifest = generation.product().files.iter().find(|file| file.path == "Cargo.toml");
+    let manifest: toml::Table =
+        manifest.and_then(|file| file.text.parse().ok()).unwrap_or_default();
     let Some(features) = manifest.get("features") else { return };
     let defaults = features.get("default").and_then(toml::Value::as_array);
     for (name, purpose) in [("serve", "run a server"), ("reqwest", "create a client from a URL")] {
@@ -70,7 +72,7 @@ fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatu
     project::for_each_crate(crates, "generating", |saved| {
         let config = project::owner_in(&saved.folder, arguments.format)?.map(|owner| owner.options);
         let target = Target::of_saved(saved, config.unwrap_or_default())?;
-        generate_crate(&target, arguments, &mut surveys, &|| ())
+        generate_crate(&target, arguments, &mut surveys, &|_| ())
     })
 }
 
@@ -79,7 +81,7 @@ pub(crate) fn generate_crate(
     target: &Target,
     arguments: &Generate,
     surveys: &mut Surveys,
-    after_creation: &dyn Fn(),
+    after_creation: &dyn Fn(&Generation),
 ) -> Result<ExitStatus, String> {
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
@@ -103,7 +105,7 @@ pub(crate) fn generate_crate(
         eprintln!("warning: {warning}");
     }
     if target.is_new && !arguments.check && !arguments.dry_run {
-        after_creation();
+        after_creation(&generation);
     }
     target.print_notes(&generation, surveys, arguments.format);
     if arguments.dry_run && !arguments.handlers && arguments.format == Format::Text {

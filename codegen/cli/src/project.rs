@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, Owner, SavedCrate, Side, Workspace, is_boundary};
+use glob::{MatchOptions, Pattern};
 
 use crate::arguments::Format;
 use crate::diagnostics;
@@ -183,13 +184,17 @@ pub(crate) fn workspace_of_member(folder: &Path) -> Option<PathBuf> {
         let listed = |key: &str| {
             let list =
                 manifest.get("workspace").and_then(|workspace| workspace.get(key)?.as_array());
-            list.into_iter()
-                .flatten()
-                .filter_map(toml::Value::as_str)
-                .map(|path| normalized(&root.join(path)))
+            list.into_iter().flatten().filter_map(toml::Value::as_str)
         };
-        listed("members").any(|pattern| is_match(&names(&pattern), &names(&folder)))
-            && !listed("exclude").any(|excluded| folder.starts_with(excluded))
+        // A member can be `./a`, `../a` or absolute, and the root's own path is no pattern.
+        let escaped = PathBuf::from(Pattern::escape(&root.to_string_lossy()));
+        let options = MatchOptions { require_literal_separator: true, ..MatchOptions::new() };
+        let is_match = |member: &str| {
+            Pattern::new(&normalized(&escaped.join(member)).to_string_lossy())
+                .is_ok_and(|pattern| pattern.matches_path_with(&folder, options))
+        };
+        listed("members").any(is_match)
+            && !listed("exclude").any(|path| folder.starts_with(normalized(&root.join(path))))
     });
     root.map(Path::to_owned)
 }
@@ -197,36 +202,4 @@ pub(crate) fn workspace_of_member(folder: &Path) -> Option<PathBuf> {
 /// The absolute path without `..`. The folder need not exist.
 pub(crate) fn normalized(path: &Path) -> PathBuf {
     counterpart_document::load::normalize(&std::path::absolute(path).unwrap_or_default())
-}
-
-fn names(path: &Path) -> Vec<String> {
-    path.iter().map(|name| name.to_string_lossy().into_owned()).collect()
-}
-
-/// Matches a path with a pattern that has `**`, `*` and `?`.
-fn is_match(pattern: &[String], path: &[String]) -> bool {
-    match (pattern, path) {
-        ([any, rest @ ..], _) if any == "**" => {
-            (0..=path.len()).any(|at| is_match(rest, path.split_at(at).1))
-        }
-        ([first, rest @ ..], [name, below @ ..]) => {
-            is_name_match(first, name) && is_match(rest, below)
-        }
-        _ => pattern.is_empty() && path.is_empty(),
-    }
-}
-
-fn is_name_match(pattern: &str, name: &str) -> bool {
-    let mut rest = pattern.chars();
-    let mut characters = name.chars();
-    match (rest.next(), characters.next()) {
-        (Some('*'), first) => {
-            is_name_match(rest.as_str(), name)
-                || first.is_some() && is_name_match(pattern, characters.as_str())
-        }
-        (Some(wanted), Some(found)) => {
-            (wanted == '?' || wanted == found) && is_name_match(rest.as_str(), characters.as_str())
-        }
-        (wanted, found) => wanted.is_none() && found.is_none(),
-    }
 }

@@ -27,8 +27,16 @@ pub(crate) struct Target {
 
 impl Target {
     pub(crate) fn new(arguments: &CrateOptions) -> Result<Self, String> {
+        let folder = arguments.output.as_deref().unwrap_or(Path::new("."));
+        Self::with_saved(arguments, Config::read(folder)?)
+    }
+
+    /// `found` has the options that the crate's directory has already.
+    pub(crate) fn with_saved(
+        arguments: &CrateOptions,
+        found: Option<Config>,
+    ) -> Result<Self, String> {
         let folder = arguments.output.clone().unwrap_or_else(|| PathBuf::from("."));
-        let found = Config::read(&folder)?;
         if arguments.output.is_none() && found.is_none() {
             return Err(format!(
                 "could not find `{}` in this directory; create a crate with `counterpart init \
@@ -70,7 +78,7 @@ impl Target {
         }
 
         let build = for_crate(options.apply(build, Purpose::Generate)?, package)?;
-        config::check_runtime(&build, &folder, &installation::generator())?;
+        config::check_runtime(&build, &options, &folder, &installation::generator())?;
         Ok(Self { folder, build, config: options, is_new })
     }
 
@@ -172,6 +180,7 @@ fn note_unsaved_options(arguments: &CrateOptions, chosen: &Config, saved: &Confi
             "operation",
             !arguments.operation.is_empty() && chosen.operation != saved.operation,
         ),
+        ("runtime", "runtime", chosen.runtime != saved.runtime),
         ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
         ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
     ];

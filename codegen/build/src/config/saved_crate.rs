@@ -58,7 +58,7 @@ impl SavedCrate {
         let saved = Config::read(&self.folder)?.unwrap_or_default();
 
         saved.check_interface(None, build.language()?, &self.folder)?;
-        check_runtime_with_caps(&build, &self.folder, &self.caps(), generator)
+        check_runtime_with_caps(&build, &saved, &self.folder, &self.caps(), generator)
     }
 
     /// The requirements that limit this crate's runtime. A nested workspace has its own.

@@ -56,20 +56,22 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
 /// Fails if the crate in `folder` would get a runtime from an earlier release than the generator's.
 pub fn check_runtime(
     build: &Build,
+    options: &Config,
     folder: &Path,
     generator: &RuntimeSource,
 ) -> Result<(), String> {
-    check_runtime_with_caps(build, folder, &VersionCaps::default(), generator)
+    check_runtime_with_caps(build, options, folder, &VersionCaps::default(), generator)
 }
 
 /// Like [`check_runtime`], with the `caps` that a workspace's crates share.
 pub(crate) fn check_runtime_with_caps(
     build: &Build,
+    options: &Config,
     folder: &Path,
     caps: &VersionCaps,
     generator: &RuntimeSource,
 ) -> Result<(), String> {
-    check_requirement(build, folder)?;
+    check_requirement(build, options, folder)?;
     let older = OlderRuntime::find(build, folder, caps);
     older.map_or(Ok(()), |older| Err(older.refusal(folder, generator)))
 }
@@ -86,11 +88,10 @@ pub fn check_runtime_source(
 }
 
 /// Fails if the `runtime` key selects a version requirement that excludes the generator's runtime.
-fn check_requirement(build: &Build, folder: &Path) -> Result<(), String> {
-    let saved = Config::read(folder).ok().flatten().and_then(|saved| saved.runtime);
-    match saved {
+fn check_requirement(build: &Build, options: &Config, folder: &Path) -> Result<(), String> {
+    match &options.runtime {
         Some(RuntimeSource::Version(requirement))
-            if names_version(build) && !allows_own_version(&requirement) =>
+            if names_version(build) && !allows_own_version(requirement) =>
         {
             Err(format!(
                 "the code for `{}` needs runtime {OWN_VERSION}, but the crate requires \
@@ -159,24 +160,27 @@ pub(crate) fn source_of_this_library(folder: &Path) -> RuntimeSource {
 }
 
 /// The instruction that moves the generated crate in `folder` to a runtime source.
-pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String {
+pub(super) fn regeneration_step(
+    folder: &Path,
+    source: &RuntimeSource,
+    generator: &RuntimeSource,
+) -> String {
     let command =
         format!("counterpart generate --output {}", shell_word(&folder.to_string_lossy()));
     let relative_to = |folder| source.clone().relative_to(folder).unwrap_or(source.clone());
     let wanted = relative_to(folder);
 
     match Config::read(folder).ok().flatten().and_then(|saved| saved.runtime) {
-        None => {
-            let argument = shell_word(&String::from(relative_to(Path::new("."))));
-            if folder.join(FILE).exists() {
-                format!("run `{command} --runtime {argument}`")
-            } else {
-                format!("pass `--runtime {argument}`")
-            }
+        None if !folder.join(FILE).exists() => {
+            format!("pass `--runtime {}`", shell_word(&String::from(relative_to(Path::new(".")))))
+        }
+        // The crate follows the generator, also after the next upgrade.
+        None if source == generator || is_source_of_generator(source, generator) => {
+            format!("run `{command}`")
         }
         Some(saved) if saved == wanted => format!("run `{command}`"),
-        // The next run would undo the flag.
-        Some(_) => format!(
+        // The next run would undo `--runtime`.
+        _ => format!(
             "set `runtime = {}` in `{}` and run `{command}`",
             toml::Value::from(String::from(wanted)),
             folder.join(FILE).display()
@@ -211,10 +215,10 @@ fn upgrade_step(folder: &Path, generator: &RuntimeSource) -> String {
         // A copy of the command knows only its version, which crates.io may not have.
         RuntimeSource::Version(_) => {
             let placeholder = RuntimeSource::Git { url: "URL#COMMIT".to_owned(), revision: None };
-            let step = regeneration_step(folder, &placeholder);
+            let step = regeneration_step(folder, &placeholder, generator);
             format!("{step}, filling in the git URL and commit of version {OWN_VERSION}")
         }
-        _ => regeneration_step(folder, generator),
+        _ => regeneration_step(folder, generator, generator),
     }
 }
 

@@ -230,8 +230,8 @@ impl Pin {
     }
 
     /// The instruction that moves this dependency to `source`.
-    fn step(&self, source: &RuntimeSource) -> String {
-        let regenerate = regeneration_step(&self.folder, source);
+    fn step(&self, source: &RuntimeSource, generator: &RuntimeSource) -> String {
+        let regenerate = regeneration_step(&self.folder, source, generator);
         match &self.origin {
             Origin::Generator => regenerate,
             Origin::Package(command) => self.cargo_add_step(command, source),
@@ -295,7 +295,7 @@ fn steps<'p>(
     let install = install.filter(|_| !is_source_of_generator(source, generator));
     let install = install.map(|command| format!("run `{command}`"));
 
-    let steps = install.into_iter().chain(pins.map(|pin| pin.step(source)));
+    let steps = install.into_iter().chain(pins.map(|pin| pin.step(source, generator)));
     steps.fold(String::new(), |text, step| text + "\n    " + &step)
 }
 

@@ -79,9 +79,10 @@ impl Snapshot {
     pub(crate) fn store(&self, target: &Path) -> io::Result<()> {
         // Half a version could never be completed, so it gets its name last.
         let name = target.file_name().unwrap_or_default().display();
-        let [temporary, old] = ["new", "old"].map(|suffix| {
-            target.with_file_name(format!(".{name}.{}.{suffix}", std::process::id()))
-        });
+        let temporary = target.with_file_name(format!(".{name}.counterpart"));
+        let old = target.with_file_name(format!(".{name}.{}.old", std::process::id()));
+        // An interrupted run may have left it.
+        let _ = fs::remove_dir_all(&temporary);
         let is_replacing = target.exists();
         let written = self.write(&temporary).and_then(|()| {
             if is_replacing {

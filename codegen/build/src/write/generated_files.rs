@@ -7,6 +7,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use counterpart_diagnostic::FileText;
+
 use super::reserved_names::module_name;
 use super::{File, HEADER, path_below};
 use crate::config::{Config, our_lines, with_stored_name};
@@ -142,13 +144,13 @@ fn mentions(folder: &Path, name: &str, part: &str) -> bool {
 /// The text of a regular file that has the header.
 fn generated_text(path: &Path) -> Option<String> {
     fs::symlink_metadata(path).ok().filter(fs::Metadata::is_file)?;
-    fs::read_to_string(path).ok().filter(|text| has_header(text))
+    FileText::read(path).ok().filter(|text| has_header(text))
 }
 
 /// Looks for the whole header in the comment at the top, because those of other generators begin
 /// with the same words.
 fn has_header(text: &str) -> bool {
-    let lines = our_lines(text.trim_start_matches('\u{feff}'));
+    let lines = our_lines(text);
     let is_comment =
         |line: &str| ["//", "#", "<!--"].into_iter().any(|start| line.starts_with(start));
     let comment = lines.take_while(|line| is_comment(line) || line.is_empty());

@@ -214,16 +214,17 @@ pub fn write(folder: &Path, files: &[File]) -> io::Result<Written> {
 }
 
 /// Writes a file by way of a temporary file, so an interrupted run can't leave it half-written.
-pub fn replace(path: &Path, text: &str) -> io::Result<()> {
+///
+/// The temporary file always has the same name, so repeating the run removes what it left.
+pub fn replace(path: &Path, content: impl AsRef<[u8]>) -> io::Result<()> {
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent)?;
     }
-    let mut temporary = path.with_added_extension("new");
-    // The user can have a file of this name.
-    while fs::symlink_metadata(&temporary).is_ok() {
-        temporary.add_extension("new");
-    }
-    let written = fs::File::create_new(&temporary)?.write_all(text.as_bytes());
+    let name = path.file_name().unwrap_or_default().display();
+    let temporary = path.with_file_name(format!(".{name}.counterpart"));
+    // Opening a leftover could follow a link.
+    let _ = fs::remove_file(&temporary);
+    let written = fs::File::create_new(&temporary)?.write_all(content.as_ref());
     written
         .and_then(|()| fs::rename(&temporary, path))
         .inspect_err(|_| drop(fs::remove_file(&temporary)))
@@ -319,6 +320,18 @@ mod tests {
         let done = write(&folder, &files).unwrap();
         assert_eq!((done.written.len(), done.removed.len(), done.foreign.len()), (2, 1, 1));
         assert_eq!(fs::read_to_string(folder.join("notes.txt")).unwrap(), "mine");
+        fs::remove_dir_all(folder).unwrap();
+    }
+
+    #[test]
+    fn a_second_run_removes_the_temporary_file_of_an_interrupted_one() {
+        let folder = std::env::temp_dir().join(format!("counterpart-left-{}", std::process::id()));
+        replace(&folder.join(".a.rs.counterpart"), "half").unwrap();
+
+        write(&folder, &[file("a.rs", "whole")]).unwrap();
+
+        assert_eq!(fs::read_dir(&folder).unwrap().count(), 1);
+        assert_eq!(fs::read_to_string(folder.join("a.rs")).unwrap(), "whole");
         fs::remove_dir_all(folder).unwrap();
     }
 

@@ -58,7 +58,7 @@ pub(super) fn add_crate(
 }
 
 pub(super) fn parse(text: &str) -> Result<DocumentMut, toml_edit::TomlError> {
-    text.trim_start_matches('\u{feff}').parse()
+    text.parse()
 }
 
 /// The text of a manifest, with the byte order mark and the line ends of the original.

@@ -16,7 +16,7 @@ pub(crate) mod server_gaps;
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, ClientInterface, Config, Contract, Side};
+use counterpart_build::config::{self, ClientInterface, Config, Contract, RuntimeSource, Side};
 use counterpart_build::{Generation, Language};
 use counterpart_diagnostic::render::escape;
 
@@ -43,7 +43,10 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let place = Place::choose(&options, &contract)?;
     options.output = Some(place.folder.clone());
     options.name = Some(place.name.clone());
-    let mut target = Target::new(&options)?;
+    if let Project::Existing(project) = &place.project {
+        options.runtime = options.runtime.or_else(|| runtime_of_other_crates(project));
+    }
+    let mut target = Target::with_saved(&options, None)?;
     if target.config.has_own_client() {
         target.build = target.build.suggest_pages();
     }
@@ -120,6 +123,18 @@ fn with_advised_options(given: &CrateOptions, language: Language) -> CrateOption
     options.tolerant |=
         options.only == Some(Side::Client) && language == Language::OpenApi && is_own_client;
     options
+}
+
+/// The `runtime` key that all generated crates of a project have. Cargo would build a second runtime
+/// for another source.
+fn runtime_of_other_crates(project: &Path) -> Option<RuntimeSource> {
+    let crates = config::search_crates(project).ok()?;
+    let mut runtimes = crates.iter().map(|saved| {
+        let runtime = Config::read(&saved.folder).ok()??.runtime?;
+        runtime.in_folder(&saved.folder).relative_to(Path::new(".")).ok()
+    });
+    let first = runtimes.next()?;
+    first.clone().filter(|_| runtimes.all(|other| other == first))
 }
 
 /// Returns true if one of the files would be missing in a clone of the project. Others are not

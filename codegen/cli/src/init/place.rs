@@ -43,22 +43,17 @@ impl Place {
             None if options.sdk || options.only == Some(Side::Types) => Project::CrateAlone,
             None => Project::New(service::package_name(here, contract.language()?)),
         };
-        if let (Project::New(_), Some(path)) = (&project, part_of_package(Path::new(""))) {
-            return Err(format!(
-                "this directory contains `{}` but no `Cargo.toml`; run `cargo init` first, or use \
-                 an empty directory",
-                path.display()
-            ));
-        }
-
         let folder = match (&options.output, &project) {
             (Some(folder), _) => folder.clone(),
             (None, Project::CrateAlone) => folder_of_library(),
-            (None, Project::New(_)) => default_folder(here, options, contract)?,
-            (None, Project::Existing(root)) => default_folder(root, options, contract)?,
+            (None, Project::New(_)) => default_folder(here, &project, options, contract)?,
+            (None, Project::Existing(root)) => default_folder(root, &project, options, contract)?,
         };
         let folder = PathBuf::from(relative(&folder, here)?);
-        check_free(&folder, &project)?;
+        // Only identical files are kept, so completing a run never replaces anything.
+        if !is_unfinished(&folder, &project) {
+            check_free(&folder, &project)?;
+        }
         let name = choose_name(&project, &folder, options, contract)?;
         Ok(Self { project, folder, name })
     }
@@ -86,15 +81,41 @@ fn existing_project() -> Result<Option<PathBuf>, String> {
     Ok(Some(folder))
 }
 
+/// Returns true if an interrupted run has begun a crate in this folder. A run writes the crate's
+/// `counterpart.toml` first, and the manifests last.
+fn is_unfinished(folder: &Path, project: &Project) -> bool {
+    if !exists(&folder.join(config::FILE)) {
+        return false;
+    }
+    match project {
+        _ if !exists(&folder.join("Cargo.toml")) => true,
+        Project::New(_) => true,
+        Project::Existing(root) => !has_path_dependency(root, folder),
+        Project::CrateAlone => false,
+    }
+}
+
+/// Returns true if the package or workspace at `root` lists the crate in `folder` as a dependency.
+fn has_path_dependency(root: &Path, folder: &Path) -> bool {
+    let text = std::fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default();
+    let manifest: toml::Table = text.parse().unwrap_or_default();
+    let shared = manifest.get("workspace").and_then(toml::Value::as_table);
+    let entries = shared.into_iter().chain([&manifest]).flat_map(project::dependencies);
+    let mut paths = entries.filter_map(|(_, entry)| entry.get("path")?.as_str());
+    paths.any(|path| project::normalized(&root.join(path)) == project::normalized(folder))
+}
+
 /// The current folder, unless the crate would replace a file of it, such as `openapi.json`.
 fn folder_of_library() -> PathBuf {
     let here = Path::new(".");
-    if obstacle(here).is_some() { package_name(here).into() } else { here.to_owned() }
+    let is_free = obstacle(here).is_none() || is_unfinished(here, &Project::CrateAlone);
+    if is_free { here.to_owned() } else { package_name(here).into() }
 }
 
 /// `api`, and for a further contract a name from its document.
 fn default_folder(
     root: &Path,
+    project: &Project,
     options: &CrateOptions,
     contract: &Build,
 ) -> Result<PathBuf, String> {
@@ -109,7 +130,12 @@ fn default_folder(
     };
     let is_other_crate = Config::read(&folder)?
         .is_some_and(|saved| !saved.document.0.iter().any(|path| is_input(folder.join(path))));
-    if !is_other_crate && !is_input(folder.join("openapi.json")) {
+    // A new project may have a copy of the contract.
+    let is_begun = matches!(project, Project::New(_))
+        && Config::read(&folder)?.is_some_and(|saved| {
+            saved.document.0.iter().all(|path| path.starts_with("../contract"))
+        });
+    if is_begun || !is_other_crate && !is_input(folder.join("openapi.json")) {
         return Ok(folder);
     }
 
@@ -138,6 +164,13 @@ fn obstacle(folder: &Path) -> Option<PathBuf> {
 }
 
 fn check_free(folder: &Path, project: &Project) -> Result<(), String> {
+    if let (Project::New(_), Some(path)) = (project, part_of_package(Path::new(""))) {
+        return Err(format!(
+            "this directory contains `{}` but no `Cargo.toml`; run `cargo init` first, or use an \
+             empty directory",
+            path.display()
+        ));
+    }
     if matches!(project, Project::New(_)) && (folder == Path::new(".") || folder.starts_with(".."))
     {
         return Err(
@@ -169,7 +202,7 @@ fn choose_name(
     options: &CrateOptions,
     contract: &Build,
 ) -> Result<String, String> {
-    let taken = taken_names(project);
+    let taken = taken_names(project, folder);
     let is_free = |name: &String| is_usable_name(name) && !taken.contains(&library_name(name));
     if let Some(name) = &options.name {
         return match name {
@@ -192,8 +225,9 @@ fn choose_name(
     })
 }
 
-/// The packages of the workspace, and the dependencies that the project has or gets.
-fn taken_names(project: &Project) -> BTreeSet<String> {
+/// The packages of the workspace, and the dependencies that the project has or gets. The crate in
+/// `own_folder` doesn't count.
+fn taken_names(project: &Project, own_folder: &Path) -> BTreeSet<String> {
     let here = Path::new(".");
     let mut taken: Vec<String> = needs::THIRD_PARTIES.map(str::to_owned).to_vec();
     let own = match project {
@@ -207,7 +241,10 @@ fn taken_names(project: &Project) -> BTreeSet<String> {
 
     let is_in_workspace = own.is_some() || is_member_of_workspace(here);
     let workspace = Workspace::around(here).ok().filter(|_| is_in_workspace);
-    for (folder, manifest) in workspace.iter().flat_map(Workspace::manifests) {
+    let own_folder = own_folder.canonicalize().ok();
+    let manifests = workspace.iter().flat_map(Workspace::manifests);
+    for (folder, manifest) in manifests.filter(|(folder, _)| own_folder.as_deref() != Some(folder))
+    {
         let name = manifest.get("package").and_then(|package| package.get("name")?.as_str());
         taken.extend(name.map(str::to_owned));
         if own.as_deref() == Some(folder) {

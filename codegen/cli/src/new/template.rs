@@ -206,5 +206,5 @@ fn generate_kinds(
         dry_run: false,
         format,
     };
-    generate::generate_crate(&target, &generate, &mut Surveys::default(), &|| ())
+    generate::generate_crate(&target, &generate, &mut Surveys::default(), &|_| ())
 }

@@ -176,3 +176,21 @@ fn a_method_of_a_standard_trait_is_not_taken_for_a_moved_handler() {
     assert!(printed.contains("added a handler for `next`"), "{printed}");
     assert!(!printed.contains("move `next`"), "{printed}");
 }
+
+#[test]
+fn a_file_from_an_interrupted_run_gets_its_declaration() {
+    let root = empty("handlers-interrupted");
+    write_if_changed(&root.join("zoo.yaml"), &tagged("feed:pets pay:shop"));
+    run(&root, "init zoo.yaml", 0);
+    let before = read(&root, "src/handlers.rs");
+    write_if_changed(&root.join("zoo.yaml"), &tagged("feed:pets pay:shop walk:tour"));
+    run(&root, "generate --handlers", 0);
+    let complete = read(&root, "src/handlers.rs");
+
+    write_if_changed(&root.join("src/handlers.rs"), &before);
+    assert!(run(&root, "generate --handlers", 0).contains("added `mod tour;`"));
+    assert_eq!(read(&root, "src/handlers.rs"), complete);
+
+    write_if_changed(&root.join("src/handlers.rs"), &complete.replace("mod tour", "// mod tour"));
+    assert!(run(&root, "generate --handlers", 0).contains("no handlers are missing"));
+}

@@ -5,10 +5,11 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use counterpart_test_support::drift::write_if_changed;
 
-use crate::command::{DOCUMENT, folder};
+use crate::command::{DOCUMENT, folder, text};
 use crate::workspace::run;
 
 const PACKAGE: &str = "[package]\nname = \"shop\"\nedition = \"2024\"\n";
@@ -517,4 +518,54 @@ fn the_help_leads_to_init_first() {
     let short = run(&root, "generate -h", 0);
     assert!(!short.contains("--only") && short.contains("counterpart init"), "{short}");
     assert!(run(&root, "generate --help", 0).contains("--only"));
+}
+
+#[test]
+fn an_interrupted_run_is_completed_by_the_next() {
+    let new: &[&str] = &["Cargo.toml", "api/Cargo.toml", "src/handlers.rs", "api/src/lib.rs"];
+    let existing: &[&str] = &["api/Cargo.toml", "api/src/lib.rs"];
+    let alone: &[&str] = &["Cargo.toml", "src/lib.rs"];
+    // The files that are written last, in reverse order.
+    for (is_package, flags, last) in
+        [(false, "", new), (true, "", existing), (false, " --sdk", alone)]
+    {
+        for count in usize::from(!is_package)..=last.len() {
+            let root = if is_package { package("init-resumed") } else { empty("init-resumed") };
+            let command = format!("init openapi.yaml{flags}");
+            // Without rustfmt, the files stay as they were written.
+            let init = || {
+                let mut init = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+                init.args(command.split(' ')).env("PATH", "").current_dir(&root).output().unwrap()
+            };
+            assert!(init().status.success());
+            let complete = files(&root);
+
+            if is_package {
+                write_if_changed(&root.join("Cargo.toml"), PACKAGE);
+            }
+            last.iter().take(count).for_each(|file| fs::remove_file(root.join(file)).unwrap());
+            let output = init();
+            assert!(output.status.success(), "{command} without {count}: {}", text(&output));
+            assert_eq!(files(&root), complete, "{command} without {count}");
+            assert_eq!(init().status.code(), Some(2));
+        }
+    }
+}
+
+#[test]
+fn a_workspace_can_list_its_members_with_any_glob() {
+    for (pattern, is_listed) in
+        [("[ab]pi", true), ("./a*", true), ("[xy]pi", false), ("*/api", false)]
+    {
+        let root = empty("init-[globs]");
+        write_if_changed(
+            &root.join("Cargo.toml"),
+            &format!("[workspace]\nmembers = ['{pattern}']"),
+        );
+        run(&root, "init openapi.yaml", 0);
+
+        let manifest: toml::Table = read(&root, "Cargo.toml").parse().unwrap();
+        let members = manifest["workspace"]["members"].as_array().unwrap();
+        assert_eq!(members.len() == 1, is_listed, "{pattern}");
+    }
 }

@@ -164,9 +164,11 @@ fn one_crate_stops_all_until_the_help_is_followed() {
     let printed = regenerate(&root).unwrap_err();
     assert!(printed.contains(&format!("`pets` needs runtime {VERSION}")), "{printed}");
 
-    let (_, command) = printed.split_once("run `counterpart ").unwrap();
     // A CLI that was built outside its checkout prints a placeholder for its source.
-    let command = command.replace("'URL#COMMIT'", &format!("{URL}#bbbb"));
+    if printed.contains("set `runtime = \"URL#COMMIT\"`") {
+        append(&root, "pets/counterpart.toml", &format!("runtime = '{URL}#bbbb'\n"));
+    }
+    let (_, command) = printed.split_once("run `counterpart ").unwrap();
     run(&root, command.split('`').next().unwrap(), 0);
     regenerate(&root).unwrap();
     run(&root, &move_back, 2);

@@ -134,7 +134,7 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     for arguments in ["generate --workspace", "generate --workspace --check"] {
         let printed = command.run(&root, arguments);
         assert!(printed.contains(WARNING), "{printed}");
-        assert!(printed.contains(&format!("--output api --runtime '{URL}#bbbb'`")), "{printed}");
+        assert!(printed.contains("generate --output api`"), "{printed}");
         assert!(printed.contains(&format!("counterpart-cli --git {URL} --rev aaaa`")), "{printed}");
     }
     let lock = |commit: &str| {
@@ -172,7 +172,7 @@ fn a_changed_pin_is_reported_with_the_way_back() {
         "note: regenerating `api` moves its runtime from `{URL}#aaaa` to `{URL}#bbbb`
   help: to stay on the previous runtime:
     run `cargo install --locked counterpart-cli --git {URL} --rev aaaa`
-    run `counterpart generate --output api --runtime '{URL}#aaaa'`\n"
+    set `runtime = \"{URL}#aaaa\"` in `api/counterpart.toml` and run `counterpart generate --output api`\n"
     );
     for arguments in ["generate --output api --dry-run", "generate --output api"] {
         let printed = command.run(&root, arguments);
@@ -204,9 +204,9 @@ fn a_second_runtime_is_reported_until_the_help_is_followed() {
     `second/Cargo.toml` uses `{URL}#bbbb`
   help: to use `{URL}#aaaa` everywhere:
     run `cargo install --locked counterpart-cli --git {URL} --rev aaaa`
-    run `counterpart generate --output second --runtime '{URL}#aaaa'`
+    set `runtime = \"{URL}#aaaa\"` in `second/counterpart.toml` and run `counterpart generate --output second`
   help: to use `{URL}#bbbb` everywhere:
-    run `counterpart generate --output api --runtime '{URL}#bbbb'`\n"
+    run `counterpart generate --output api`\n"
     );
     for arguments in ["init openapi.yaml --name second", "generate", "generate --check"] {
         let printed = command.run(&root, arguments);
@@ -214,8 +214,21 @@ fn a_second_runtime_is_reported_until_the_help_is_followed() {
     }
     assert!(generate_workspace(&root).unwrap().diagnostics().contains(MIXED));
 
-    command.run(&root, &format!("generate --output api --runtime {URL}#bbbb"));
+    command.run(&root, "generate --output api");
     assert!(!command.run(&root, "generate").contains("warning"));
+}
+
+#[test]
+fn a_second_crate_gets_the_runtime_of_the_first() {
+    let root = package("warnings-inherited");
+    run(&root, &format!("init openapi.yaml --runtime {URL}#aaaa"), 0);
+
+    let printed = run(&root, "init openapi.yaml --name second", 0);
+    assert!(!printed.contains(MIXED), "{printed}");
+    assert!(read(&root, "second/counterpart.toml").contains(&format!("{URL}#aaaa")));
+
+    let printed = run(&root, &format!("generate --output second --runtime {URL}#bbbb"), 0);
+    assert!(printed.contains("`--runtime` applies to this run only; to keep it, set `runtime`"));
 }
 
 #[test]

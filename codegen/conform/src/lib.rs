@@ -100,68 +100,41 @@
 // Validating a JSON value, deriving invalid values and finding a contract's resources are in
 // `counterpart-values`. The command's flags are in `codegen/cli/src/conform.rs`.
 
-#[cfg(feature = "http-no-provider")]
-mod campaign;
-#[cfg(feature = "http-no-provider")]
-mod changes;
-#[cfg(feature = "http-no-provider")]
-mod client;
-#[cfg(feature = "http-no-provider")]
-mod content_coding;
-#[cfg(feature = "http-no-provider")]
-mod coverage;
-#[cfg(feature = "http-no-provider")]
-mod document;
-#[cfg(feature = "http-no-provider")]
-mod draft;
-#[cfg(feature = "http-no-provider")]
-mod envelope;
-#[cfg(feature = "http-no-provider")]
-mod excerpt;
-#[cfg(feature = "http-no-provider")]
-mod hints;
-#[cfg(feature = "http-no-provider")]
-pub mod http;
-#[cfg(feature = "http-no-provider")]
-mod id;
-#[cfg(feature = "http-no-provider")]
-mod leftovers;
-#[cfg(feature = "http-no-provider")]
-mod listing;
-#[cfg(feature = "http-no-provider")]
-mod names;
-#[cfg(feature = "http-no-provider")]
-mod operation_index;
-#[cfg(feature = "http-no-provider")]
-mod overlay;
-#[cfg(feature = "http-no-provider")]
-mod pages;
-#[cfg(feature = "http-no-provider")]
-mod provenance;
-#[cfg(feature = "http-no-provider")]
-mod report;
-#[cfg(feature = "http-no-provider")]
-mod resources;
-#[cfg(feature = "http-no-provider")]
-mod response;
-#[cfg(feature = "http-no-provider")]
-mod results;
-#[cfg(feature = "http-no-provider")]
-mod selection;
-#[cfg(feature = "http-no-provider")]
-mod shell;
-#[cfg(feature = "http-no-provider")]
-mod success;
-#[cfg(feature = "http-no-provider")]
-mod symptom;
-#[cfg(feature = "http-no-provider")]
-mod trial_count;
-#[cfg(feature = "http-no-provider")]
-mod values;
-#[cfg(feature = "http-no-provider")]
-mod variation;
-#[cfg(feature = "http-no-provider")]
-mod wire;
+cfg_if::cfg_if! {
+    if #[cfg(feature = "http-no-provider")] {
+        mod campaign;
+        mod changes;
+        mod client;
+        mod content_coding;
+        mod coverage;
+        mod document;
+        mod draft;
+        mod envelope;
+        mod excerpt;
+        mod hints;
+        pub mod http;
+        mod id;
+        mod leftovers;
+        mod listing;
+        mod names;
+        mod operation_index;
+        mod overlay;
+        mod pages;
+        mod provenance;
+        mod report;
+        mod resources;
+        mod response;
+        mod results;
+        mod selection;
+        mod shell;
+        mod success;
+        mod symptom;
+        mod trial_count;
+        mod values;
+        mod variation;
+        mod wire;
+    }
+}
 
 pub use counterpart_values::{
     Case, Random, Regular, Sampler, Side, Validator, Violation, cases, stretched, uuid, witness,

@@ -1,8 +1,8 @@
 //! Actions of overlays, which the help of a diagnostic offers for a document that the user cannot
-//! edit.
+//! edit. `conform --write-overlay` builds its own with the same [`Action`] and [`json_path`].
 //!
-//! An action is right whatever the server does, unless its advice says what it assumes. Each
-//! function returns the actions for one change, or none if an overlay cannot reach the value.
+//! An offered action is right whatever the server does, unless its advice says what it assumes.
+//! Each function returns the actions for one change, or none if an overlay cannot reach the value.
 
 use super::schema::literal;
 use super::{path, status};
@@ -15,6 +15,34 @@ pub(super) const FILE: &str = "{ type: string, format: binary }";
 
 /// The `content` of a body that can be anything.
 pub(super) const ANY_CONTENT: &str = "{ '*/*': {} }";
+
+/// An action of an overlay. `V` is the type of an update's value.
+#[derive(Debug, Clone)]
+pub struct Action<V> {
+    /// A JSONPath.
+    pub target: String,
+    pub change: Change<V>,
+}
+
+#[derive(Debug, Clone)]
+pub enum Change<V> {
+    Update(V),
+    Remove,
+    /// With the JSONPath of the source. It needs Overlay 1.1.
+    Copy(String),
+}
+
+impl<V> Action<V> {
+    /// The action's properties, `target` first. `value` converts a literal to the update's type.
+    pub fn into_properties(self, value: impl Fn(Literal) -> V) -> [(&'static str, V); 2] {
+        let change = match self.change {
+            Change::Update(update) => ("update", update),
+            Change::Remove => ("remove", value(Literal::Boolean(true))),
+            Change::Copy(source) => ("copy", value(Literal::String(source))),
+        };
+        [("target", value(Literal::String(self.target))), change]
+    }
+}
 
 /// Merges a value into an object.
 pub(super) fn update(workspace: &Workspace, object: Node<'_>, value: &str) -> Vec<String> {
@@ -33,17 +61,17 @@ pub(super) fn replace(workspace: &Workspace, property: Node<'_>, value: &str) ->
 
 /// The action that merges a value into all that a JSONPath selects.
 pub(super) fn update_at(path: &str, value: &str) -> String {
-    action(path, &format!("update: {value}"))
+    in_one_line(path, Change::Update(value.to_owned()))
 }
 
 /// The action that removes all that a JSONPath selects.
 pub(super) fn remove_at(path: &str) -> String {
-    action(path, "remove: true")
+    in_one_line(path, Change::Remove)
 }
 
 /// Returns the action that merges the value at the JSONPath `source` into the one at `path`.
 pub(super) fn copy_to(path: &str, source: &str) -> String {
-    action(path, &format!("copy: {}", yaml_string(source)))
+    in_one_line(path, Change::Copy(source.to_owned()))
 }
 
 /// Returns the actions that copy an object's member to a new key next to it.
@@ -112,12 +140,22 @@ pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
         return None;
     }
 
-    let node = if workspace.is_converted() { before_copying(workspace, node)? } else { node };
+    if !workspace.is_converted() {
+        return Some(json_path(node, &|_| ""));
+    }
+
+    let node = before_copying(workspace, node)?;
     let outwards = std::iter::successors(Some(node), |inner| inner.parent());
     let steps: Vec<String> = outwards.filter_map(step).collect();
     let steps: Vec<&str> = steps.iter().rev().map(String::as_str).collect();
-    let steps = if workspace.is_converted() { in_swagger(&steps)? } else { steps };
-    Some(format!("${}", steps.concat()))
+    Some(format!("${}", in_swagger(&steps)?.concat()))
+}
+
+/// The JSONPath of a value in its file: `$.paths['/pets'].get`. For each value on the way, `moved`
+/// returns the steps to where an earlier action has put it, such as `.anyOf[0]`.
+pub fn json_path(node: Node<'_>, moved: &dyn Fn(Node<'_>) -> &'static str) -> String {
+    let Some((parent, step)) = node.parent().zip(step(node)) else { return "$".to_owned() };
+    format!("{}{step}{}", json_path(parent, moved), moved(node))
 }
 
 /// A string in the syntax of JSONPath.
@@ -136,10 +174,12 @@ pub(super) fn yaml_string(text: &str) -> String {
     Literal::String(text.to_owned()).to_json()
 }
 
-fn action(path: &str, change: &str) -> String {
-    let path = yaml_string(path);
+fn in_one_line(path: &str, change: Change<String>) -> String {
+    let action = Action { target: path.to_owned(), change };
+    let properties = action.into_properties(|literal| literal.to_json());
+    let properties = properties.map(|(name, value)| format!("{name}: {value}")).join(", ");
     // A backtick would end the action in the help. Only strings in double quotes can have one.
-    format!("{{ target: {path}, {change} }}").replace('`', r"\u0060")
+    format!("{{ {properties} }}").replace('`', r"\u0060")
 }
 
 /// The step from its parent to a value. Items are selected by their names if possible, since other

@@ -1,26 +1,32 @@
 //! `counterpart conform`: compares a running server with an OpenAPI document.
 
 mod accepted;
+mod document_choice;
 mod dry_run;
 mod interruption;
 mod overlay;
 mod pages;
+mod repair;
 mod selection;
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use counterpart_build::LoadedDocument;
-use counterpart_build::config::{Inputs, Owner, is_same_file};
+use counterpart_build::config::{Inputs, Owner};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, Options, Outcome, Overlay, Plan, Report, Selection,
+    self, Calls, Client, Document, Options, Outcome, Plan, Report, Selection,
 };
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind};
 use url::Url;
 
+use self::repair::{Repair, Subject};
 use self::selection::select_operations;
 use crate::diagnostics::print_diagnostics;
 use crate::diff::accepted::Accepted;
@@ -63,7 +69,7 @@ Examples:
   counterpart conform https://api.example.com openapi.yaml --header \"Authorization: Bearer $TOKEN\"
 
 Exit codes:
-  0  no mismatches were found, or all are accepted
+  0  no mismatches were found, or all are accepted, or `--write-overlay` repaired them all
   1  the server doesn't match the document, no request succeeded, the run was interrupted, or
      `--fail-on-untested` or `--fail-on-changes` was triggered
   2  usage error, unreadable document, or the server could not be reached";
@@ -80,7 +86,7 @@ pub(crate) struct Conform {
     pub(crate) url: String,
     /// An OpenAPI 3 or Swagger 2.0 document, or a proto file or directory (to test its REST API).
     /// Accepts a path, a URL, a git `REVISION:PATH`, or `-` for stdin [default: the project's
-    /// contract]
+    /// contract, or the one that matches `--only`]
     pub(crate) document: Option<PathBuf>,
     /// Test only the `[[pages]]` pagination rules in this `counterpart.toml`, using the document it
     /// specifies.
@@ -119,11 +125,16 @@ pub(crate) struct Conform {
     /// Write an overlay that adds the server's actual behavior to the document. If the file is also
     /// the crate's last overlay, or the last `--overlay`, append to it.
     ///
-    /// Other non-empty files are never overwritten. You get a warning for each response mismatch
-    /// the overlay can't fix, such as a string that's too long or a schema defined in another file.
+    /// Other non-empty files are never overwritten. The report only lists what was repaired, what
+    /// wasn't (such as a string that's too long or a schema defined in another file), and the
+    /// operations that never succeeded. The exit code is 1 unless the last two lists are empty.
+    ///
+    /// If you only select writes and don't pass `--all`, a `GET` that returns the same schema is
+    /// called instead.
+    ///
     /// For Swagger 2.0, the overlay uses `content` for media types missing from `produces`, and
     /// `anyOf` for unions. Other tools may reject these keywords.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", conflicts_with = "accept")]
     pub(crate) write_overlay: Option<PathBuf>,
     /// Also call operations that may modify data. Only use this on a server whose data you can
     /// restore.
@@ -147,6 +158,9 @@ pub(crate) struct Conform {
     ///
     /// `--value petId=7` sets a parameter, a property or a query string API key.
     /// `--value auto_init=true` adds a boolean to every body that declares it.
+    ///
+    /// With `--write-overlay`, a name can have several values. The tests then run once with each
+    /// name's first value, once with its second, and so on, each time with the full `--time`.
     ///
     /// With `--all`, the run may modify or delete any resource you specify here. Under other
     /// existing parents, it only modifies or deletes what it created, because a request like
@@ -335,9 +349,8 @@ fn read(
         format,
     };
     let mut source = Source::find(location)?;
-    // New actions build on the overlay to which they're appended, and on those before it.
-    let output = arguments.write_overlay.as_deref().zip(source.omitted_overlays.last());
-    if output.is_some_and(|(output, last)| output.exists() && is_same_file(output, last)) {
+    // New actions go last, so they have to build on the client's overlays.
+    if arguments.write_overlay.is_some() {
         source.apply_client_overlays();
     }
     source::print_note(&[&source]);
@@ -361,32 +374,33 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     if Path::new(&arguments.url).is_file() && !path.is_some_and(|path| path.exists()) {
         return Err(ORDER.to_owned());
     }
-    let (loaded, source) = read(arguments, path, None, &headers).map_err(|error| {
+    let owner = document_choice::owner_of_selection(arguments)?;
+    let (loaded, source) = read(arguments, path, owner.as_ref(), &headers).map_err(|error| {
         let is_swapped = path.is_some_and(|path| has_swapped_urls(&arguments.url, path));
         if is_swapped { format!("{error}\n{ORDER}") } else { error }
     })?;
+    let former_contracts = arguments.accept.as_ref().map(|_| loaded.former_contracts());
     let (document, hints) = Document::from_loaded(loaded);
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
-    let title = format!("{} {}", contract.title, contract.version.text);
-    let output = arguments.write_overlay.as_deref();
-    let open = |path| Overlay::open(path, &hints, &source.files.overlays);
-    let overlay = output.map(open).transpose()?;
     let selection = select_operations(arguments, &source, (&document, &hints))?;
-    let plan = plan(arguments, &document)?.select(selection.clone()).hints(hints);
+    if let Some(path) = &arguments.write_overlay {
+        let repair = Repair { arguments, source: &source, client: &client, path };
+        return repair.run(&Subject { document, hints, selection });
+    }
+
+    let plan = plan(arguments, &document, options(arguments, &document)?)?;
+    let plan = plan.select(selection.clone()).hints(hints);
     if arguments.dry_run {
         return dry_run::print(&plan.dry_run(&document), arguments.format);
     }
-    let plan = overlay.iter().fold(plan, Plan::record);
+    let plan = plan.accept_ids_of(former_contracts.unwrap_or_default());
     let known = arguments.accept.as_deref().map(Accepted::read_ids).transpose()?;
     let plan = known
         .iter()
         .fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
-    eprintln!("testing {} against {} (seed {})", client.base(), escape(&title), arguments.seed);
-    let interruption = interruption::listen()
-        .map_err(|error| format!("failed to install the Ctrl-C handler: {error}"))?;
-    let plan = plan.interrupt_on(interruption);
+    let plan = plan.interrupt_on(begin(arguments, &client, contract)?);
     let mut report = Report::new(arguments.format.into());
     plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
     let stale =
@@ -398,21 +412,28 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         u8::from(report.count(Outcome::Fail) > 0)
     } else {
         stale.into_iter().for_each(|check| report.add(check));
-        report.finish(&title)
+        report.finish(&title(contract))
     };
-    if let Some(name) = missing_parameter(&report, contract, &selection).map(escape) {
-        eprintln!(
-            "if the base path is correct, an existing `{name}` is needed: pass `--value \
-             {name}=VALUE`, or also select the operation that lists them"
-        );
-    }
+    advise_on_missing_parameter(&report, contract, &selection);
     if plan.omits_writes(contract) {
         eprintln!("pass `--all` to also call operations that may modify data");
     }
-    if let Some((overlay, path)) = overlay.zip(output) {
-        overlay::write(&overlay, path, &source, contract)?;
-    }
     Ok(if code == 0 { ExitStatus::Success } else { ExitStatus::Failure })
+}
+
+fn title(contract: &Contract) -> String {
+    format!("{} {}", contract.title, contract.version.text)
+}
+
+/// Announces the tests, and returns the flag that interrupts them.
+fn begin(
+    arguments: &Conform,
+    client: &Client,
+    contract: &Contract,
+) -> Result<Arc<AtomicBool>, String> {
+    let title = title(contract);
+    eprintln!("testing {} against {} (seed {})", client.base(), escape(&title), arguments.seed);
+    interruption::listen().map_err(|error| format!("failed to install the Ctrl-C handler: {error}"))
 }
 
 /// Returns true if both arguments are URLs, and the first looks more like that of a document.
@@ -426,16 +447,18 @@ fn has_swapped_urls(server: &str, document: &Path) -> bool {
         && (names_file(&server) || document.path() == "/" && server.path() != "/")
 }
 
-/// A path parameter that can explain why a run has failed with 404: each selected operation needs
-/// one, so none supplies it.
-fn missing_parameter<'c>(
-    report: &Report,
-    contract: &'c Contract,
-    selection: &Selection,
-) -> Option<&'c str> {
+/// Names a path parameter that can explain why a run has failed with 404: each selected operation
+/// needs one, so none supplies it.
+fn advise_on_missing_parameter(report: &Report, contract: &Contract, selection: &Selection) {
     let selected = contract.operations.iter().filter(|operation| selection.contains(operation));
-    let names: Vec<&str> = selected.map(first_path_parameter).collect::<Option<_>>()?;
-    names.first().copied().filter(|_| report.has_found_nothing())
+    let names: Option<Vec<&str>> = selected.map(first_path_parameter).collect();
+    if let Some([name, ..]) = names.as_deref().filter(|_| report.has_found_nothing()) {
+        let name = escape(name);
+        eprintln!(
+            "if the base path is correct, an existing `{name}` is needed: pass `--value \
+             {name}=VALUE`, or also select the operation that lists them"
+        );
+    }
 }
 
 fn first_path_parameter(operation: &Operation) -> Option<&str> {
@@ -445,26 +468,48 @@ fn first_path_parameter(operation: &Operation) -> Option<&str> {
     })
 }
 
+/// The options for a single run.
 fn options(arguments: &Conform, document: &Document) -> Result<Options, String> {
-    let values = pairs(
-        &arguments.value,
-        '=',
-        "invalid `--value`: expected `NAME=VALUE`, such as `petId=7`",
-    )?;
-    for (name, _) in values.iter().filter(|(name, _)| !is_declared(&document.contract, name)) {
-        eprintln!("warning: `--value` has no effect: no parameter or property is named `{name}`");
+    let values = named_values(arguments, document)?;
+    if let Some((name, _)) = values.iter().find(|(_, values)| values.len() > 1) {
+        return Err(format!(
+            "`--value` sets `{name}` more than once, which only works with `--write-overlay`; run \
+             `conform` once for each value"
+        ));
     }
-    Ok(Options {
+    Ok(options_of_run(arguments, &values, 0))
+}
+
+/// The options for the run with each name's value at `index`, or else its last one.
+fn options_of_run(arguments: &Conform, values: &NamedValues, index: usize) -> Options {
+    let values = values.iter().filter_map(|(name, values)| {
+        Some((name.clone(), values.get(index).or(values.last())?.clone()))
+    });
+    Options {
         calls: if arguments.all { Calls::All } else { Calls::Reading },
         seed: arguments.seed,
         requests: arguments.requests,
         time: Duration::from_secs(arguments.time),
-        values,
-    })
+        values: values.collect(),
+    }
 }
 
-fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
-    let options = options(arguments, document)?;
+/// The values of `--value` for each name, in the order of the arguments.
+type NamedValues = BTreeMap<String, Vec<String>>;
+
+fn named_values(arguments: &Conform, document: &Document) -> Result<NamedValues, String> {
+    let expected = "invalid `--value`: expected `NAME=VALUE`, such as `petId=7`";
+    let mut values = NamedValues::new();
+    for (name, value) in pairs(&arguments.value, '=', expected)? {
+        values.entry(name).or_default().push(value);
+    }
+    for name in values.keys().filter(|name| !is_declared(&document.contract, name)) {
+        eprintln!("warning: `--value` has no effect: no parameter or property is named `{name}`");
+    }
+    Ok(values)
+}
+
+fn plan(arguments: &Conform, document: &Document, options: Options) -> Result<Plan, String> {
     let mut plan = arguments
         .skip
         .iter()

@@ -28,6 +28,13 @@ pub(crate) fn owner_in(folder: &Path, format: Format) -> Result<Option<Owner>, S
 
 /// The crate in the current folder, or else the crates of the project's only contract.
 pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
+    let owners = owners_of_contracts(format)?;
+    require_one_contract(&owners)?;
+    Ok(owners)
+}
+
+/// The crate in the current folder, or else the crates of all the project's contracts.
+pub(crate) fn owners_of_contracts(format: Format) -> Result<Vec<Owner>, String> {
     let Some(crates) = generated_crates() else {
         return Ok(Vec::from_iter(owner_in(Path::new(""), format)?));
     };
@@ -38,12 +45,16 @@ pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
     // A file of shared schemas has no operations.
     owners.retain(|owner| crates.len() == 1 || owner.options.only != Some(Side::Types));
     owners.retain(|owner| !owner.documents().is_empty());
+    Ok(owners)
+}
 
+/// Fails if the crates are generated from different documents.
+pub(crate) fn require_one_contract(owners: &[Owner]) -> Result<(), String> {
     let contracts: BTreeSet<Vec<PathBuf>> = owners.iter().map(Owner::documents).collect();
     if contracts.len() > 1 {
         return Err(several_documents(contracts.iter().flatten()));
     }
-    Ok(owners)
+    Ok(())
 }
 
 /// The error for a command that takes only one of these documents.

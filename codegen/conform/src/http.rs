@@ -4,7 +4,7 @@ pub use crate::campaign::{Calls, Options, Plan, Topic, Treatment};
 pub use crate::client::{Client, Request, Response, SendError};
 pub use crate::document::Document;
 pub use crate::hints::Hints;
-pub use crate::overlay::{Overlay, WrittenOverlay};
+pub use crate::overlay::{MovedOperation, Overlay, RepairSummary, WrittenOverlay};
 pub use crate::pages::PageCheck;
 pub use crate::report::{Check, Format, Level, Outcome, Report};
 pub use crate::response::{Mismatch, check_response};

@@ -215,6 +215,14 @@ impl Report {
             && operations().any(|reach| reach.responses.contains_key(&404))
     }
 
+    pub(crate) fn unsuccessful(&self) -> &[(String, String)] {
+        self.results.as_ref().map_or(&[], |results| &results.unsuccessful)
+    }
+
+    pub(crate) fn total_failure(&self) -> Option<&Check> {
+        self.results.as_ref()?.total_failure.as_ref()
+    }
+
     /// The number of checks with this outcome.
     pub fn count(&self, outcome: Outcome) -> usize {
         self.checks.iter().filter(|check| check.outcome == outcome).count()

@@ -43,6 +43,10 @@ pub(crate) struct Results {
     pub(crate) incomplete: Vec<String>,
     /// The ids of the differences that trials without a result could have shown.
     pub(crate) untested: HashSet<String>,
+    /// The title of each operation that was meant to be called and never succeeded, with the reason.
+    pub(crate) unsuccessful: Vec<(String, String)>,
+    /// The failed check of a run in which no request succeeded.
+    pub(crate) total_failure: Option<Check>,
 }
 
 /// Symptoms with one cause. The first one is the example.

@@ -16,7 +16,7 @@ use counterpart_proto::openapi::{self as rest, Forms, MARKER};
 use crate::build::Build;
 use crate::config::{Config, Purpose};
 use crate::read::openapi::{self, Document};
-use crate::read::{Language, Model, Reading, Subject, read};
+use crate::read::{FormerRules, Language, Model, Reading, Subject, read};
 use crate::settings::{Settings, applicability};
 
 /// The name that diagnostics give to the document of protos, which is in no file.
@@ -89,6 +89,7 @@ pub struct LoadedDocument {
     workspace: Workspace,
     version: Version,
     settings: Settings,
+    former_rules: FormerRules,
     /// The model, without webhooks.
     pub contract: Contract,
     /// The source files that positions and diagnostics refer to.
@@ -147,11 +148,12 @@ impl LoadedDocument {
         let settings = Settings { name: Some("api".to_owned()), ..settings };
         let mut reading = Reading::new(Language::OpenApi);
         let document = openapi::read(&settings, Subject::Tool, files, &mut reading, &mut |_| ());
+        let former_rules = reading.facts.former_rules;
         let Reading { sources, diagnostics, .. } = reading;
         let Some(Document { contract, parsed: Some((workspace, version)), .. }) = document else {
             return Err(errors(&diagnostics, &sources));
         };
-        Ok(Self { workspace, version, settings, contract, sources, diagnostics })
+        Ok(Self { workspace, version, settings, former_rules, contract, sources, diagnostics })
     }
 
     /// Returns the formatted error diagnostics, if there are any.
@@ -174,6 +176,17 @@ impl LoadedDocument {
     /// Returns a resolver for references in the [`workspace`](Self::workspace).
     pub fn resolver(&self) -> Resolver<'_> {
         Resolver::new(&self.workspace, self.version)
+    }
+
+    /// Returns the other models that a 0.1 release may have made of this document, on which the IDs
+    /// in `conform`'s accept files can depend. This lowers the document once for each.
+    #[doc(hidden)]
+    pub fn former_contracts(&self) -> Vec<Contract> {
+        let lower = |rules| {
+            let options = openapi::lowering_options(&self.settings, Subject::Compared(rules));
+            Some(counterpart_openapi::lower(&self.resolver(), &options).0?.contract)
+        };
+        FormerRules::combinations([self.former_rules; 2]).into_iter().filter_map(lower).collect()
     }
 
     /// Bundles the document and all the files it references into one JSON string. This lowers the

@@ -1,48 +1,18 @@
-//! `--write-overlay`: writes the file, and tells the user what it does and what to do next.
+//! Tells the user which types a written overlay changes, and how to apply it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use counterpart_build::config::{self, is_same_file, relative};
-use counterpart_conform::http::Overlay;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Contract, ErrorKind, Media, Shape, Type, Types};
 
-use crate::report::counted;
 use crate::source::Source;
 
 /// The most fields that are named for one type.
 const MAX_FIELDS: usize = 4;
 
-/// `tested` is the contract without the new actions.
-pub(super) fn write(
-    overlay: &Overlay,
-    path: &Path,
-    source: &Source,
-    tested: &Contract,
-) -> Result<(), String> {
-    let written = overlay.write()?;
-    for omission in &written.omissions {
-        eprintln!("warning: not added to the overlay: {}", escape(omission));
-    }
-    eprintln!("wrote {} to {}", counted(written.actions, "action", "actions"), path.display());
-    if written.actions == 0 {
-        return Ok(());
-    }
-
-    let mut overlays = source.files.overlays.clone();
-    if !overlays.iter().any(|applied| is_same_file(applied, path)) {
-        overlays.push(path.to_owned());
-    }
-    match source.load_with(&overlays) {
-        Ok(repaired) => print_changes(tested, &repaired.contract),
-        Err(error) => eprintln!("warning: failed to apply the overlay: {error}"),
-    }
-    eprintln!("help: review the overlay, then {}", escape(&next_step(path, source)?));
-    Ok(())
-}
-
-fn next_step(path: &Path, source: &Source) -> Result<String, String> {
+pub(super) fn next_step(path: &Path, source: &Source) -> Result<String, String> {
     let Some(owner) = &source.owner else {
         return Ok(format!(
             "pass it as the last `--overlay` to `counterpart init`, or add it to the end of \
@@ -65,7 +35,7 @@ fn next_step(path: &Path, source: &Source) -> Result<String, String> {
     ))
 }
 
-fn print_changes(before: &Contract, after: &Contract) {
+pub(super) fn print_changes(before: &Contract, after: &Contract) {
     let (before, after) = (outlines(before), outlines(after));
     let mut lines = Vec::new();
     for (name, old) in &before {

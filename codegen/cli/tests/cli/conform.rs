@@ -3,6 +3,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod former_ids;
 #[cfg(unix)]
 mod interruption;
 mod overlay;

@@ -93,6 +93,7 @@ pub struct Plan {
     pub(super) hints: Hints,
     pub(super) selection: Selection,
     pub(super) accepted: HashSet<String>,
+    pub(super) former_contracts: Vec<Contract>,
     pub(super) overlay: Option<Overlay>,
     pub(super) fails_untested: bool,
     pub(super) fails_on_changes: bool,
@@ -125,6 +126,13 @@ impl Plan {
     pub fn accept(mut self, id: &str) -> Self {
         self.accepted.insert(id.to_owned());
         self
+    }
+
+    /// Lets the [accepted](Self::accept) ids also come from these other models of the document.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accept_ids_of(self, former_contracts: Vec<Contract>) -> Self {
+        Self { former_contracts, ..self }
     }
 
     /// Lets an operation change or delete data that the run has not created. Unless its method

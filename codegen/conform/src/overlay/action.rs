@@ -4,26 +4,26 @@ use std::collections::BTreeSet;
 
 use counterpart_document::load::{Identity, Node};
 use counterpart_model::Literal;
-use counterpart_openapi::member_step;
+use counterpart_openapi::{Action, Change, json_path};
 
 use super::source::Source;
 
 #[derive(Debug, Default)]
 pub(super) struct Actions {
     pub(super) list: Vec<Literal>,
+    /// A line for each difference that an action repairs.
+    pub(super) repairs: Vec<String>,
+    /// True if a property has become a union, or has gained a variant.
+    pub(super) has_union: bool,
     pub(super) omissions: BTreeSet<String>,
     /// The schemas that an action has made the first variant of a union.
     moved: BTreeSet<Identity>,
 }
 
 impl Actions {
-    /// Where a value is after the actions so far: `$.paths['/pets'].get.parameters[0]`.
+    /// Where a value is after the actions so far: `$.paths['/pets'].get`.
     pub(super) fn path(&self, node: Node<'_>) -> String {
-        let Some(parent) = node.parent() else { return "$".to_owned() };
-        let index = || parent.items().position(|item| item == node).unwrap_or_default();
-        let step = node.key().map_or_else(|| format!("[{}]", index()), member_step);
-        let variant = if self.is_moved(node) { ".anyOf[0]" } else { "" };
-        format!("{}{step}{variant}", self.path(parent))
+        json_path(node, &|node| if self.is_moved(node) { ".anyOf[0]" } else { "" })
     }
 
     /// Makes later actions find a schema in the first variant of the union that replaces it.
@@ -35,20 +35,27 @@ impl Actions {
         self.moved.contains(&schema.identity())
     }
 
-    pub(super) fn update(&mut self, target: Node<'_>, description: &str, value: Literal) {
-        self.push(&self.path(target), description, ("update", value));
+    /// Repairs a difference by merging a value into the target.
+    pub(super) fn update(&mut self, target: Node<'_>, difference: &str, value: Literal) {
+        self.repair(&self.path(target), difference, Change::Update(value));
     }
 
+    /// Adds the action that completes a repair.
+    pub(super) fn repair(&mut self, target: &str, difference: &str, change: Change<Literal>) {
+        self.repairs.push(format!("{difference}: `{target}`"));
+        self.prepare(target, difference, change);
+    }
+
+    /// Adds an action that a later one needs.
+    pub(super) fn prepare(&mut self, target: &str, description: &str, change: Change<Literal>) {
+        let action = Action { target: target.to_owned(), change };
+        let [target, change] = action.into_properties(|literal| literal);
+        self.list.push(object([target, ("description", text(&format!("{description}."))), change]));
+    }
+
+    /// Makes room for the next action, whose update would otherwise merge with this value.
     pub(super) fn remove(&mut self, target: &str, description: &str) {
-        self.push(target, description, ("remove", Literal::Boolean(true)));
-    }
-
-    fn push(&mut self, target: &str, description: &str, effect: (&str, Literal)) {
-        self.list.push(object([
-            ("target", text(target)),
-            ("description", text(&format!("{description}."))),
-            effect,
-        ]));
+        self.prepare(target, description, Change::Remove);
     }
 
     pub(super) fn omit(&mut self, difference: &str, reason: &str) {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
-use counterpart_openapi::{identifiers::pascal, literal};
+use counterpart_openapi::{Change, identifiers::pascal, literal};
 
 use super::action::{Actions, object, text};
 use super::shape::Shape;
@@ -102,13 +102,17 @@ impl ErrorSchemas {
         !self.taken.contains(name) && self.known.iter().all(|(known, _)| known != name)
     }
 
-    pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
+    pub(super) fn describe(&self, actions: &mut Actions) {
         let new: Vec<_> =
             self.known.iter().filter(|(name, _)| !self.taken.contains(name)).cloned().collect();
         if !new.is_empty() {
             let keys = section(self.dialect).rsplit('/').filter(|key| !key.is_empty());
             let update = keys.fold(Literal::Object(new), |inner, key| object([(key, inner)]));
-            actions.update(source.root(), "Add schemas for the observed error bodies", update);
+            actions.prepare(
+                "$",
+                "Add schemas for the observed error bodies",
+                Change::Update(update),
+            );
         }
     }
 }

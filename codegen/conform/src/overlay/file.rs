@@ -55,7 +55,11 @@ impl OutputFile {
         }
         // A symbolic link keeps leading to the overlay.
         let real = self.path.canonicalize().unwrap_or_else(|_| self.path.clone());
-        counterpart_build::write::replace(&real, &self.text_with(actions)?)
+        let mut text = self.text_with(actions)?;
+        if actions.iter().any(is_copy) {
+            text = with_version_for_copy(text);
+        }
+        counterpart_build::write::replace(&real, &text)
             .map_err(|error| format!("failed to write `{}`: {error}", self.path.display()))
     }
 
@@ -86,6 +90,26 @@ impl OutputFile {
         };
         Ok(format!("{HEAD}{list}"))
     }
+}
+
+fn is_copy(action: &Literal) -> bool {
+    matches!(action, Literal::Object(members) if members.iter().any(|(name, _)| name == "copy"))
+}
+
+/// Raises an overlay's version to 1.1, which introduced `copy`. Other overlays stay at 1.0, which
+/// more tools read.
+fn with_version_for_copy(mut text: String) -> String {
+    let version = parsed("overlay", &text).and_then(|document| {
+        let version = document.root().get("overlay")?;
+        let written = version.written();
+        let old = version.scalar_text().filter(|old| old.starts_with("1.0"))?;
+        let start = version.span().start as usize;
+        Some((start..start + written.len(), written.replace(old, "1.1.0")))
+    });
+    if let Some((range, new)) = version {
+        text.replace_range(range, &new);
+    }
+    text
 }
 
 /// Inserts actions into the text of an overlay, which keeps its comments and its layout.

@@ -76,6 +76,13 @@ pub(super) fn variants(schema: Node<'_>) -> Vec<Node<'_>> {
     [items(schema, "oneOf"), items(schema, "anyOf")].concat()
 }
 
+/// Flattens a schema and its variants, such as the array in `anyOf: [{type: array}, {type: null}]`.
+pub(super) fn with_variants<'w>(source: &Source<'w>, schema: Node<'w>) -> Vec<Node<'w>> {
+    let parts = flatten(source, &[schema], None);
+    let variants: Vec<Node<'w>> = parts.iter().copied().flat_map(variants).collect();
+    [parts, flatten(source, &variants, None)].concat()
+}
+
 /// The variants other than `type: 'null'`, which only makes an `Option`.
 fn alternatives(schema: Node<'_>) -> Vec<Node<'_>> {
     let is_null = |one: &Node<'_>| one.get("type").is_some() && types(*one).is_empty();

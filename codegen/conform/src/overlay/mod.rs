@@ -11,7 +11,9 @@
 //!   of an object or the reverse. `layout` detects those cases.
 //! - `walk` compares a body with its schema. `schemas` then allows `null`, adds `enum` values and
 //!   relaxes `required`. `wrong_types` turns a property of the wrong type into a union, and
-//!   `undeclared` declares the extra properties in successful responses.
+//!   `undeclared` declares the extra properties in successful responses. `writes` finds the request
+//!   bodies that need the same change.
+//! - `redirects` corrects a path's trailing slash.
 //!
 //! Three files detect unsafe repairs: `usage` finds the schemas that requests also use, `page` the
 //! arrays that a pager may need, and `sent` the values that only echo the run's requests.
@@ -21,7 +23,7 @@
 //! needs the place of a keyword as it is written.
 //!
 //! `action` builds the actions and their JSONPath targets, `yaml` formats them, and `file` writes
-//! the overlay or appends to an existing one.
+//! the overlay or appends to an existing one. `summary` reports what was repaired and what wasn't.
 
 mod action;
 mod envelopes;
@@ -30,15 +32,18 @@ mod file;
 mod keywords;
 mod layout;
 mod page;
+mod redirects;
 mod responses;
 mod schemas;
 mod sent;
 mod shape;
 mod source;
+mod summary;
 mod undeclared;
 mod unions;
 mod usage;
 mod walk;
+mod writes;
 mod wrong_types;
 mod yaml;
 
@@ -67,18 +72,21 @@ use file::OutputFile;
 use keywords::refuses_type_of;
 use layout::Layout;
 use page::PageLists;
+pub use redirects::MovedOperation;
+use redirects::Redirects;
 use responses::Cases;
 use schemas::Deviations;
 use sent::SentValues;
 pub(crate) use source::Texts;
 use source::{Original, Source};
+pub use summary::RepairSummary;
 use unions::Unions;
 use walk::Walk;
 
 /// An overlay that adds to a document what its server does: statuses, error bodies, envelopes,
 /// `null`, values of enums, other types, undeclared properties, and required properties that are
-/// missing. Responses with a status from 500 on are ignored, as are successes that report a
-/// failure.
+/// missing. It also corrects a path's trailing slash. Responses with a status from 500 on are
+/// ignored, as are successes that report a failure.
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
@@ -108,6 +116,12 @@ pub struct WrittenOverlay {
     /// A sentence for each difference that no action can express. It may contain any text of the
     /// document.
     pub omissions: Vec<String>,
+    /// A line for each difference that the new actions repair.
+    pub repairs: Vec<String>,
+    /// The operations that were only redirected. It takes another run to check their responses.
+    pub moved: Vec<MovedOperation>,
+    /// True if a property has become a union, or has gained a variant.
+    pub has_union: bool,
 }
 
 #[derive(Debug, Default)]
@@ -116,6 +130,7 @@ struct Observations {
     deviations: Deviations,
     envelopes: Envelopes,
     unions: Unions,
+    redirects: Redirects,
     /// The differences for which there is no kind of action.
     others: BTreeSet<String>,
     /// A sentence for each success that reports a failure, and doesn't match its schema.
@@ -130,6 +145,10 @@ pub(crate) struct Observation<'o> {
     pub(crate) contract: &'o Contract,
     pub(crate) validator: &'o Validator<'o>,
     pub(crate) operation: &'o Operation,
+    /// The URL of the request.
+    pub(crate) url: &'o str,
+    /// True for a valid request to an operation that hasn't succeeded yet.
+    pub(crate) is_first_attempt: bool,
     pub(crate) response: &'o Response,
     pub(crate) comparison: &'o Comparison<'o>,
     pub(crate) misfit: Option<&'o Misfit>,
@@ -168,6 +187,7 @@ impl Overlay {
         observations.deviations.describe(&source, &mut actions);
         observations.unions.describe(&source, &observations.deviations, &mut schemas, &mut actions);
         observations.envelopes.describe(&source, &mut actions);
+        let moved = observations.redirects.describe(&source, &mut actions);
         for difference in &observations.others {
             actions.omit(difference, "this kind of mismatch can't be fixed automatically");
         }
@@ -177,13 +197,16 @@ impl Overlay {
 
         // The new schemas come before the actions that refer to them.
         let users = std::mem::take(&mut actions.list);
-        schemas.describe(&source, &mut actions);
+        schemas.describe(&mut actions);
         actions.list.extend(users);
 
         self.file.write(&actions.list)?;
         Ok(WrittenOverlay {
             actions: actions.list.len(),
             omissions: actions.omissions.into_iter().collect(),
+            repairs: actions.repairs,
+            moved,
+            has_union: actions.has_union,
         })
     }
 
@@ -219,6 +242,9 @@ enum Values<'v> {
 impl Observations {
     fn add<'w>(&mut self, source: &Source<'w>, operation: Node<'w>, observation: &Observation<'_>) {
         let Observation { response, comparison, misfit, .. } = *observation;
+        if self.redirects.observe(observation) {
+            return;
+        }
         // A repair would turn this failure into a success.
         if response.status < 300 && reports_failure(&response.body) {
             if !comparison.mismatches.is_empty() || misfit.is_some() {

@@ -10,7 +10,7 @@ use counterpart_document::load::{Identity, Member, Node};
 use counterpart_model::{Contract, Operation};
 use counterpart_openapi::{is_remark, may_be_paged, node_at};
 
-use super::keywords::{declared, flatten, types, variants};
+use super::keywords::{declared, types, with_variants};
 use super::source::{self, Source};
 
 /// The schemas of the properties in which a pagination rule could find its list.
@@ -63,11 +63,4 @@ fn array_properties<'w>(source: &Source<'w>, mut waiting: Vec<Node<'w>>) -> Vec<
         }
     }
     arrays
-}
-
-/// Flattens a schema and its variants, such as the array in `anyOf: [{type: array}, {type: null}]`.
-fn with_variants<'w>(source: &Source<'w>, schema: Node<'w>) -> Vec<Node<'w>> {
-    let parts = flatten(source, &[schema], None);
-    let variants: Vec<Node<'w>> = parts.iter().copied().flat_map(variants).collect();
-    [parts, flatten(source, &variants, None)].concat()
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_document::load::{Identity, Node};
 use counterpart_model::{Literal, Operation};
-use counterpart_openapi::{literal, path_string};
+use counterpart_openapi::{Change, literal, path_string};
 use counterpart_values::json;
 use counterpart_values::resources::title;
 
@@ -97,7 +97,8 @@ impl Deviations {
             match kind {
                 Kind::Values => allow_values(&repair, &texts, actions),
                 Kind::Missing => {
-                    actions.remove(&required_target(schema, &texts, actions), &difference);
+                    let target = required_target(schema, &texts, actions);
+                    actions.repair(&target, &difference, Change::Remove);
                 }
                 Kind::Null if actions.is_moved(schema) => {}
                 Kind::Null => allow_null(source, schema, &difference, actions),
@@ -204,11 +205,11 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
 }
 
 /// The keyword that has to be removed, and the keywords to merge into the schema.
-type Change<'w> = (Option<Node<'w>>, Vec<(&'static str, Literal)>);
+type NullEdit<'w> = (Option<Node<'w>>, Vec<(&'static str, Literal)>);
 
 /// In OpenAPI 3.1, each keyword has to allow `null` by itself. An update appends to a list, and
 /// replaces a string.
-fn null_as_type(schema: Node<'_>) -> Option<Change<'_>> {
+fn null_as_type(schema: Node<'_>) -> Option<NullEdit<'_>> {
     let null = || object([("type", text("null"))]);
     let mut update = Vec::new();
     match schema.get("type") {

@@ -15,7 +15,7 @@ use super::schemas::{Deviations, Kind, MAX_VALUES, Remedy};
 use super::sent::SentValues;
 use super::shape::type_name;
 use super::source::{Source, is_within, items};
-use super::{undeclared, wrong_types};
+use super::{undeclared, writes, wrong_types};
 
 /// Longer values of an enum are likely to be data and not constants.
 const MAX_VALUE_LENGTH: usize = 64;
@@ -65,11 +65,50 @@ impl<'w> Place<'w> {
     }
 }
 
+/// The places of an array or object, each with the parts of its schema.
+struct Contents<'w, 'v> {
+    places: Vec<(Place<'w>, Vec<Node<'w>>)>,
+    container: &'v Value,
+}
+
+impl<'w, 'v> Contents<'w, 'v> {
+    fn new(source: &Source<'w>, places: &[Place<'w>], container: &'v Value) -> Self {
+        let with_parts = |one: &Place<'w>| (*one, flatten(source, &[one.schema], Some(container)));
+        Self { places: places.iter().map(with_parts).collect(), container }
+    }
+
+    fn parts(&self) -> impl Iterator<Item = Node<'w>> {
+        self.places.iter().flat_map(|(_, parts)| parts).copied()
+    }
+
+    fn items(&self) -> Vec<Place<'w>> {
+        self.inner(&|parts| {
+            let lists = parts.iter().filter(|part| part.get("prefixItems").is_none());
+            lists.filter_map(|part| part.get("items")).collect()
+        })
+    }
+
+    fn property(&self, name: &str) -> Vec<Place<'w>> {
+        self.inner(&|parts| property(parts, name))
+    }
+
+    fn inner(&self, find: &dyn Fn(&[Node<'w>]) -> Vec<Node<'w>>) -> Vec<Place<'w>> {
+        let mut inner = Vec::new();
+        for (place, parts) in &self.places {
+            inner.extend(find(parts).into_iter().map(|one| place.inner(one, self.container)));
+        }
+        inner
+    }
+}
+
 impl<'w> Walk<'_, 'w, '_> {
     /// Returns the number of deviations that make the body invalid.
     pub(super) fn run(mut self, schema: Node<'w>, value: &Value) -> usize {
         let body = Position { value, name: "", is_in_union: false };
-        self.visit(&[Place { schema, referrer: None }], body);
+        let place = |schema| Place { schema, referrer: None };
+        let bodies = writes::bodies(self.source, self.observation);
+        let in_writes: Vec<_> = bodies.into_iter().filter(|_| !self.is_valid).map(place).collect();
+        self.visit(&[place(schema)], &in_writes, body);
         self.count
     }
 
@@ -77,38 +116,29 @@ impl<'w> Walk<'_, 'w, '_> {
         !self.is_item && self.page_lists.contains(schema)
     }
 
-    /// All of the places apply to the value. The depth of JSON limits the recursion.
-    fn visit(&mut self, places: &[Place<'w>], at: Position<'_>) {
+    /// All of the places apply to the value. `in_writes` has the same position in the bodies of the
+    /// path's writes. The depth of JSON limits the recursion.
+    fn visit(&mut self, places: &[Place<'w>], in_writes: &[Place<'w>], at: Position<'_>) {
         let (source, value) = (self.source, at.value);
         let schemas: Vec<Node<'w>> = places.iter().map(|place| place.schema).collect();
         if value.is_null() {
             return self.note_null(&schemas);
         }
         let parts = flatten(source, &schemas, Some(value));
-        if parts.is_empty() || (!self.is_valid && self.note_type(places, &parts, at)) {
+        if parts.is_empty() || (!self.is_valid && self.note_type(places, in_writes, &parts, at)) {
             return;
         }
 
-        let own_parts: Vec<_> =
-            places.iter().map(|one| (*one, flatten(source, &[one.schema], Some(value)))).collect();
-        let inner_places = |find: &dyn Fn(&[Node<'w>]) -> Vec<Node<'w>>| {
-            let mut inner = Vec::new();
-            for (place, parts) in &own_parts {
-                inner.extend(find(parts).into_iter().map(|schema| place.inner(schema, value)));
-            }
-            inner
-        };
+        let own = Contents::new(source, places, value);
+        let written = Contents::new(source, in_writes, value);
         let is_in_union = at.is_in_union || parts.iter().any(|part| is_union(*part));
         let inside = Position { is_in_union, ..at };
 
         match value {
             Value::Array(values) => {
-                let places = inner_places(&|parts| {
-                    let lists = parts.iter().filter(|part| part.get("prefixItems").is_none());
-                    lists.filter_map(|part| part.get("items")).collect()
-                });
+                let (places, in_writes) = (own.items(), written.items());
                 for value in values {
-                    self.visit(&places, Position { value, ..inside });
+                    self.visit(&places, &in_writes, Position { value, ..inside });
                 }
             }
             Value::Object(members) => {
@@ -120,13 +150,21 @@ impl<'w> Walk<'_, 'w, '_> {
                     // A discriminator with another type would no longer select a variant.
                     let is_tag = parts.iter().any(|part| tag_property(*part) == Some(name));
                     if !is_tag || value.is_string() || value.is_null() {
-                        let places = inner_places(&|parts| property(parts, name));
-                        self.visit(&places, Position { value, name, ..inside });
+                        let mut in_writes = written.property(name);
+                        in_writes.retain(|place| writes::is_writable(source, place.schema));
+                        let inner = Position { value, name, ..inside };
+                        self.visit(&own.property(name), &in_writes, inner);
                     }
                 }
             }
             _ if self.is_valid => {}
-            _ => parts.iter().for_each(|part| self.note_value(*part, value)),
+            _ => {
+                for part in parts {
+                    self.note_value(part, value);
+                    let copies = written.parts().filter(|one| writes::repeats_values(*one, part));
+                    copies.for_each(|copy| self.note_value(copy, value));
+                }
+            }
         }
     }
 
@@ -144,7 +182,13 @@ impl<'w> Walk<'_, 'w, '_> {
     }
 
     /// Returns true if the value has a wrong type.
-    fn note_type(&mut self, places: &[Place<'w>], parts: &[Node<'w>], at: Position<'_>) -> bool {
+    fn note_type(
+        &mut self,
+        places: &[Place<'w>],
+        in_writes: &[Place<'w>],
+        parts: &[Node<'w>],
+        at: Position<'_>,
+    ) -> bool {
         let source = self.source;
         let is_wrong = |place: &&Place<'w>| !wrong_types::holds(source, place.schema, at.value);
         let wrong: Vec<&Place<'w>> = places.iter().filter(is_wrong).collect();
@@ -152,8 +196,12 @@ impl<'w> Walk<'_, 'w, '_> {
             return false;
         }
 
+        // A client reads the value as the union's `Unrecognized`, which callers treat as an error.
+        let can_grow = |one: Node<'_>| is_union(one) && wrong_types::variant_list(one).is_some();
         let remedy = if self.sent.has_value(at.name, at.value) {
             Remedy::Leave("the run has sent that value")
+        } else if wrong.iter().any(|place| can_grow(place.schema)) {
+            Remedy::Repair
         } else if wrong_types::is_tolerated(parts, at, &self.observation.response.body) {
             Remedy::Leave("a tolerant client reads that")
         } else {
@@ -164,24 +212,40 @@ impl<'w> Walk<'_, 'w, '_> {
             !items.is_empty() && items.iter().all(|item| shares_property(parts, item))
         });
 
+        // The schema that changes, and the name of its new variant.
+        let widened = |place: &Place<'w>| match place.referrer {
+            Some(referrer) => referrer,
+            None if objects.is_some() && place.schema.get("$ref").is_some() => {
+                (place.schema, wrong_types::LIST)
+            }
+            None => (place.schema, type_name(at.value)),
+        };
+
         for place in wrong {
-            let (schema, name) = place.referrer.unwrap_or((place.schema, type_name(at.value)));
+            let (schema, name) = widened(place);
             let remedy = match remedy {
-                Remedy::Repair if self.is_page_list(schema) => Remedy::Leave(
+                Remedy::Repair if self.is_page_list(schema) && !is_union(schema) => Remedy::Leave(
                     "it may be a page's list, and an operation loses its pager if that's a union",
                 ),
                 other => other,
             };
-            let is_listed = remedy == Remedy::Repair
-                && place.referrer.is_none()
-                && schema.get("$ref").is_some();
-            let objects = objects.filter(|_| is_listed);
-            let name = if objects.is_some() { wrong_types::LIST } else { name };
+            if remedy != Remedy::Repair {
+                let name = if name == wrong_types::LIST { "array" } else { name };
+                self.note(schema, Kind::Type(remedy)).insert(name.to_owned());
+                continue;
+            }
             self.note(schema, Kind::Type(remedy)).insert(name.to_owned());
 
-            for value in objects.into_iter().flatten() {
+            // A whole body never becomes a union.
+            for write in in_writes.iter().filter(is_wrong).filter(|_| !at.name.is_empty()) {
+                if writes::repeats_types(source, write.schema, place.schema) {
+                    let (schema, name) = widened(write);
+                    self.note(schema, Kind::Type(remedy)).insert(name.to_owned());
+                }
+            }
+            for value in objects.into_iter().flatten().filter(|_| name == wrong_types::LIST) {
                 let item = Position { value, is_in_union: true, ..at };
-                self.visit(&[*place], item);
+                self.visit(&[*place], in_writes, item);
             }
         }
         true

@@ -50,6 +50,14 @@ pub(super) fn holds<'w>(source: &Source<'w>, schema: Node<'w>, value: &Value) ->
             .all(|part| fits_type(*part, value) && !refuses_type_of(source, *part, value))
 }
 
+/// The keyword that lists a union's variants, if the schema says nothing else about its values, so
+/// that an action can append another.
+pub(super) fn variant_list(schema: Node<'_>) -> Option<&str> {
+    let mut keywords = schema.members().filter(|keyword| !ANNOTATIONS.contains(&keyword.name));
+    let only = keywords.next().filter(|_| keywords.next().is_none())?;
+    matches!(only.name, "anyOf" | "oneOf").then_some(only.name)
+}
+
 /// Adds a variant for each of these names of types.
 pub(super) fn widen(repair: &Repair<'_, '_>, names: &[&str], actions: &mut Actions) {
     let Repair { source, usage, schema, difference } = *repair;
@@ -68,7 +76,9 @@ pub(super) fn widen(repair: &Repair<'_, '_>, names: &[&str], actions: &mut Actio
     let keywords = schema.members().filter(|keyword| !ANNOTATIONS.contains(&keyword.name));
     let keywords: Vec<_> = keywords.map(|keyword| (keyword.name, literal(keyword.value))).collect();
     let declared = object(keywords.clone());
-    let is_extended = matches!(keywords[..], [("anyOf", _)]);
+    // In `oneOf`, an integer would match both `integer` and a new `number`.
+    let list = variant_list(schema).filter(|list| *list == "anyOf" || !names.contains(&"number"));
+    let is_extended = list.is_some();
 
     let mut update = Vec::new();
     let mut variants = if is_extended { Vec::new() } else { vec![declared.clone()] };
@@ -84,7 +94,8 @@ pub(super) fn widen(repair: &Repair<'_, '_>, names: &[&str], actions: &mut Actio
             _ => variants.push(object([("type", text(name))])),
         }
     }
-    update.push(("anyOf", Literal::Array(variants)));
+    update.push((list.unwrap_or("anyOf"), Literal::Array(variants)));
+    actions.has_union = true;
 
     // Within a variant, this would have no effect, and requests would need the property.
     let is_read_only = flatten(source, &[schema], None).iter().any(|one| is_true(*one, "readOnly"));

@@ -23,6 +23,7 @@ mod mock;
 mod notes;
 mod overlay;
 mod pages;
+mod redirects;
 mod repairs;
 mod report;
 mod requests;

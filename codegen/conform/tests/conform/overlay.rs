@@ -129,14 +129,10 @@ impl Project {
             .record(&overlay)
             .check_server(&client, &document, &mut report)
             .unwrap();
-        let signs = [
-            " response, ",
-            " response has ",
-            " response is ",
-            "is not declared",
-            "doesn't match anything",
-        ];
+        let signs = [" response, ", " response has ", " response is ", "is not declared"];
         let complaints = complaints(&report);
+        // A server's crate refuses an overlay that causes any of these warnings.
+        assert!(!complaints.contains("warn document"), "{complaints}");
         let differences =
             complaints.lines().filter(|line| signs.iter().any(|sign| line.contains(sign)));
         Ok(Run { differences: differences.map(str::to_owned).collect(), written: overlay.write()? })

@@ -2,7 +2,9 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_build::{Build, Sides};
+use counterpart_build::{Build, DocumentInput, Sides};
+use counterpart_conform::http::Document;
+use counterpart_conform::{Side, Validator};
 use serde_json::Value;
 
 use crate::overlay::{DOCUMENT, OUTPUT, Project};
@@ -57,7 +59,10 @@ fn document(version: &str, value: &str, request_type: Option<&str>) -> String {
     text.replace("TAG", tag).replace("SCHEMAS", start)
 }
 
-fn project(document: &str, respond: impl FnMut(&Received) -> Reply + Send + 'static) -> Project {
+pub(crate) fn project(
+    document: &str,
+    respond: impl FnMut(&Received) -> Reply + Send + 'static,
+) -> Project {
     Project::new(&std::thread::current().name().unwrap().replace("::", "-"), document, respond)
 }
 
@@ -86,7 +91,7 @@ fn assert_repaired(project: &Project, code: &str) {
 }
 
 /// Asserts that a run writes no action, and gives this reason, or none.
-fn assert_left(project: &Project, reason: &str) {
+pub(crate) fn assert_left(project: &Project, reason: &str) {
     let written = project.run(&[], OUTPUT).written;
     let context = format!("{}\n{}\n{written:?}", project.read(DOCUMENT), project.read(OUTPUT));
     assert_eq!(written.actions, 0, "{context}");
@@ -120,6 +125,8 @@ fn a_property_of_a_wrong_type_becomes_a_union() {
             "pub type Tags = Vec<String>",
         ),
         ("{ anyOf: [$User, { type: string }] }", r#"{"name":7}"#, "pub name: Option<UserName>"),
+        ("{ anyOf: [$User, $Tags] }", "true", "Boolean(bool)"),
+        ("{ oneOf: [$User, $Tags] }", "true", "Boolean(bool)"),
         ("$Pet", r#"{"kind":"Cat","lives":"9"}"#, "pub lives: Option<CatLives>"),
         (
             "{ type: array, items: { type: object, required: [c], properties: { b: { type: string } } } }",
@@ -212,7 +219,6 @@ fn some_bodies_get_no_repair() {
         (with_property("{ type: number }"), r#"{"a":"19.90"}"#, TOLERATED),
         (with_property("{ type: object }"), r#"{"a":[]}"#, TOLERATED),
         (with_property("{ type: string, format: date }"), r#"{"a":[2026,3,4]}"#, TOLERATED),
-        (with_property("{ anyOf: [$User, $Tags] }"), r#"{"a":true}"#, TOLERATED),
         (referenced.to_owned(), r#"{"a":[]}"#, "other schemas refer to it"),
         ("$User".to_owned(), r#""down""#, ERROR_MESSAGE),
         ("$User".to_owned(), r#"[{"error":"down"}]"#, ERROR_MESSAGE),
@@ -382,4 +388,89 @@ fn a_value_that_the_run_has_sent_is_no_evidence() {
         _ => Reply::empty(500),
     });
     assert_left(&echo, "the run has sent that value");
+}
+
+/// A document in which `GET /value` returns the schema `read`, and `POST /value` takes `written`.
+fn with_own_request(version: &str, read: &str, written: &str) -> String {
+    let document = document(version, read, Some("application/json"));
+    let section = if version == "2.0" { "definitions" } else { "components/schemas" };
+    let inline = written.replace("$Tags", &format!("{{ $ref: '#/{section}/Tags' }}"));
+    document.replacen(&format!("{{ $ref: '#/{section}/Value' }}"), &inline, 1)
+}
+
+/// The repairs in request bodies.
+fn repairs_of_requests(project: &Project) -> Vec<String> {
+    let mut repairs = project.run(&[], OUTPUT).written.repairs;
+    repairs.retain(|repair| repair.contains("['/value'].post"));
+    repairs
+}
+
+#[test]
+fn a_write_can_send_what_a_repaired_read_returns() {
+    let rows = [
+        ("{ type: string }", r#"{"b":1}"#),
+        ("{ type: string, enum: [x, z] }", r#""w""#),
+        ("{ type: array, items: { properties: { b: { type: string } } } }", r#"[{"b":[]}]"#),
+        ("$Tags", "[{}]"),
+    ];
+    for version in VERSIONS {
+        for (schema, value) in rows {
+            let read = format!("{{ properties: {{ id: {{}}, a: {schema} }} }}");
+            let document = with_own_request(version, &read, &with_property(schema));
+            let body = format!(r#"{{"a":{value}}}"#);
+            let project = answering(&document, 200, &body);
+            assert_eq!(repairs_of_requests(&project).len(), 1, "{document}");
+            project.assert_is_corrected(&[OUTPUT]);
+
+            let input = DocumentInput::new(project.folder.join(DOCUMENT));
+            let (repaired, _) =
+                Document::open(input.overlays([project.folder.join(OUTPUT)])).unwrap();
+            let mut bodies = repaired.contract.operations.iter().flat_map(|one| &one.body);
+            let ty = bodies.next().unwrap().media[0].json().unwrap();
+            let validator = Validator::new(&repaired.contract.types, Side::Request);
+            assert!(
+                validator.check(ty, &body.parse().unwrap()).is_ok(),
+                "{}",
+                project.read(OUTPUT)
+            );
+        }
+    }
+}
+
+#[test]
+fn a_write_that_differs_on_purpose_stays_as_it_is() {
+    let rows = [
+        ("{ type: string }", "{ type: integer }", "{}"),
+        ("{ type: string }", "{ type: string, readOnly: true }", "{}"),
+        ("{ anyOf: [{ type: string }, $User] }", "{ type: string }", "{}"),
+        ("{ enum: [x, z] }", "{ enum: [x] }", r#""w""#),
+    ];
+    for (read, written, value) in rows {
+        // `b` makes the body invalid in any case.
+        let read = format!("{{ properties: {{ a: {read}, b: {{ type: string }} }} }}");
+        let document = with_own_request("3.1.0", &read, &with_property(written));
+        let project = answering(&document, 200, &format!(r#"{{"a":{value},"b":null}}"#));
+        assert_eq!(repairs_of_requests(&project), [""; 0], "{document}");
+    }
+}
+
+#[test]
+fn a_later_run_adds_a_variant_to_the_read_and_the_write() {
+    for version in VERSIONS {
+        // With `next`, an array would otherwise be taken for a page's list.
+        let read = "{ properties: { a: { type: string }, next: {} } }";
+        let document = with_own_request(version, read, &with_property("{ type: string }"));
+        let mut overlay = None;
+        for body in [r#"{"a":[1]}"#, r#"{"a":{"b":1}}"#] {
+            let project = answering(&document, 200, body);
+            let earlier = overlay.as_ref().map(|text: &String| {
+                std::fs::write(project.folder.join(OUTPUT), text).unwrap();
+                OUTPUT
+            });
+            let written = project.run(earlier.as_slice(), OUTPUT).written;
+            assert_eq!((written.repairs.len(), written.omissions.len()), (2, 0), "{written:?}");
+            project.assert_is_corrected(&[OUTPUT]);
+            overlay = Some(project.read(OUTPUT));
+        }
+    }
 }

@@ -267,6 +267,8 @@ impl<'c> Session<'c> {
                 contract: self.known.contract,
                 validator: &self.known.responses,
                 operation,
+                url: &format!("{}{}", self.sender.base(), sent.request.path),
+                is_first_attempt: probe.purpose == Purpose::Valid && !self.known.is_established(at),
                 response: &exchange.response,
                 comparison: &comparison,
                 misfit: misfit.as_ref(),

@@ -15,8 +15,9 @@
 //!    instead.
 //!
 //! `path_keys` retries with a resource's name if its ID isn't found. `reporting` records findings,
-//! with the user's secrets redacted and with a quote of the response from `excerpt.rs`. This
-//! file only has the [`Session`]'s state.
+//! with the user's secrets redacted and with a quote of the response from `excerpt.rs`.
+//! `former_ids` matches them with accept files from 0.1 releases. This file only has the
+//! [`Session`]'s state.
 //!
 //! These parts are one type because they call each other: a reference may need a new resource,
 //! whose creation takes the same way.
@@ -25,6 +26,7 @@
 
 mod cascades;
 mod exchange;
+mod former_ids;
 mod lookup;
 mod own_references;
 mod path_keys;

@@ -28,9 +28,10 @@ impl Session<'_> {
     pub(crate) fn report_response(
         &mut self,
         at: OperationIndex,
-        mismatches: Vec<KeyedMismatch>,
+        mut mismatches: Vec<KeyedMismatch>,
         exchange: &Exchange,
     ) {
+        self.adopt_former_keys(at, &exchange.response, &mut mismatches);
         let mut is_first_accepted = None;
         for KeyedMismatch { key, mismatch, part } in mismatches {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
@@ -108,7 +109,7 @@ impl Session<'_> {
         self.records[at].untested.insert(id);
     }
 
-    fn id(&self, at: OperationIndex, key: &Key, outcome: Outcome) -> String {
+    pub(super) fn id(&self, at: OperationIndex, key: &Key, outcome: Outcome) -> String {
         let check = check(&self.known.title(at), outcome, String::new());
         self.gist(key).id(&check, self.records[at].reach.has_succeeded)
     }

@@ -6,6 +6,7 @@ use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Method, Operation, Place};
 use counterpart_values::names::is_id;
+use counterpart_values::resources::is_reading;
 
 use super::security::refused_credentials;
 use crate::campaign::findings::{Finding, Record};
@@ -49,8 +50,10 @@ impl<'s, 'c> Conclusion<'s, 'c> {
 
         let conclusion = Self { known, sender, records, withheld };
         let mut results = conclusion.results(&selected, outside);
-        let failure = conclusion
-            .without_success()
+        results.total_failure = conclusion.without_success();
+        let failure = results
+            .total_failure
+            .clone()
             .or_else(|| refused_credentials(session))
             .or_else(|| conclusion.untested_operations(&selected));
         results.open.extend(failure.map(|check| Symptom::note(check, "the run failed")));
@@ -123,6 +126,11 @@ impl<'s, 'c> Conclusion<'s, 'c> {
 
         for at in selected {
             self.add_results(*at, &mut results);
+            let is_wanted =
+                self.known.plan.allows_writes() || is_reading(self.known.operation(*at));
+            if is_wanted && !self.records[*at].reach.has_succeeded && !self.withheld.contains(at) {
+                results.unsuccessful.push((self.known.title(*at), self.summary(*at).cause));
+            }
         }
         results.incomplete.extend(self.known.plan.hints.unread.iter().map(|one| one.title.clone()));
         for operation in self.unread() {
@@ -130,6 +138,9 @@ impl<'s, 'c> Conclusion<'s, 'c> {
                 format!("not called: failed to load the operation: {}", escape(operation.reason()));
             let check = check(&operation.title, Outcome::Skip, reason.clone());
             results.open.push(Symptom::note(check, &reason));
+            if self.known.plan.allows_writes() || may_read(operation) {
+                results.unsuccessful.push((operation.title.clone(), reason));
+            }
         }
         for symptom in outside {
             if self.is_accepted(&symptom) {
@@ -196,10 +207,8 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         };
         // The user can correct a broken reference, but cannot add a missing feature.
         let calls_all = self.known.plan.allows_writes();
-        let broken = self.unread().filter(|one| {
-            let is_reading = Method::SAFE.iter().any(|safe| one.may_have_method(safe.as_str()));
-            one.is_broken_reference && (calls_all || is_reading)
-        });
+        let broken =
+            self.unread().filter(|one| one.is_broken_reference && (calls_all || may_read(one)));
 
         let subject = match selected.iter().filter(is_untested).count() + broken.count() {
             count if count == 0 || !self.known.plan.fails_untested => return None,
@@ -353,6 +362,10 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             ..Symptom::note(check, &trials.reasons())
         }
     }
+}
+
+fn may_read(operation: &UnreadOperation) -> bool {
+    Method::SAFE.iter().any(|safe| operation.may_have_method(safe.as_str()))
 }
 
 /// Collections come before their items, and removals last.

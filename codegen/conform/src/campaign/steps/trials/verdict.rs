@@ -187,12 +187,9 @@ impl<'c> Tester<'_, 'c> {
         match trial.expectation {
             Expectation::Refused(outcome) if exchange.is_success => {
                 let heading = acceptance_heading(outcome);
-                self.session.report_case(
-                    self.at,
-                    heading,
-                    (description, trial.case.clone()),
-                    &exchange,
-                );
+                let case =
+                    self.session.stored_case(self.at, heading, (&trial.probe.draft, &trial.case));
+                self.session.report_case(self.at, heading, (description, case), &exchange);
             }
             // The reason may be a value that was made unique.
             Expectation::Accepted(_) if exchange.rewritten.is_some() => {}

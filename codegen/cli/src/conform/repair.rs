@@ -1,0 +1,164 @@
+//! `--write-overlay`: runs the tests for each `--value`, writes the file, and reports the result.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use counterpart_build::config::is_same_file;
+use counterpart_conform::http::{
+    self, Client, Document, Hints, Outcome, Overlay, Plan, RepairSummary, Report, Selection,
+    WrittenOverlay,
+};
+use counterpart_diagnostic::render::escape;
+
+use super::overlay::{next_step, print_changes};
+use super::{
+    Conform, Format, advise_on_missing_parameter, begin, named_values, options_of_run, plan, title,
+};
+use crate::exit_status::ExitStatus;
+use crate::report::counted;
+use crate::source::Source;
+
+const WRITES: &str = "no write was called; if a write's response still fails, add `--all`, but only \
+                      on a server whose data you can restore";
+const OTHER_TYPES: &str = "a value of yet another type arrives as the union's `Unrecognized` \
+                           variant; to add it, run this again with a `--value` that returns one";
+
+pub(super) struct Repair<'a> {
+    pub(super) arguments: &'a Conform,
+    pub(super) source: &'a Source,
+    pub(super) client: &'a Client,
+    /// The overlay to write.
+    pub(super) path: &'a Path,
+}
+
+/// The operations to call.
+pub(super) struct Subject {
+    pub(super) document: Document,
+    pub(super) hints: Hints,
+    pub(super) selection: Selection,
+}
+
+/// The result of the runs with all values.
+struct Pass {
+    written: WrittenOverlay,
+    reports: Vec<Report>,
+}
+
+impl Repair<'_> {
+    pub(super) fn run(&self, subject: &Subject) -> Result<ExitStatus, String> {
+        let Self { arguments, source, client, path } = *self;
+        if arguments.format == Format::Accepted {
+            return Err(
+                "`--format accepted` has no effect with `--write-overlay`; remove it".into()
+            );
+        }
+        let contract = &subject.document.contract;
+        let plans = self.plans(subject)?;
+        let overlay = Overlay::open(path, &subject.hints, &source.files.overlays)?;
+        let interruption = begin(arguments, client, contract)?;
+
+        let first = self.pass(subject, &overlay, &plans, &interruption)?;
+        // The responses at a corrected path haven't been seen yet.
+        let mut second = None;
+        if !first.written.moved.is_empty() && !interruption.load(Ordering::Relaxed) {
+            let moved = self.moved_operations(&first.written)?;
+            let overlay = Overlay::open(path, &moved.hints, &self.overlays())?;
+            second = Some(self.pass(&moved, &overlay, &plans, &interruption)?);
+        }
+
+        let passes: Vec<&Pass> = [&first].into_iter().chain(&second).collect();
+        let actions = passes.iter().map(|pass| pass.written.actions).sum();
+        eprintln!("wrote {} to {}", counted(actions, "action", "actions"), path.display());
+        if actions > 0 {
+            print_changes(contract, &self.load_repaired()?.0.contract);
+        }
+        let status = self.print_report(&passes, &title(contract));
+
+        if let [report] = &first.reports[..] {
+            advise_on_missing_parameter(report, contract, &subject.selection);
+        }
+        if plans.iter().any(|plan| plan.omits_writes(contract)) {
+            eprintln!("note: {WRITES}");
+        }
+        if passes.iter().any(|pass| pass.written.has_union) {
+            eprintln!("note: {OTHER_TYPES}");
+        }
+        if actions > 0 {
+            eprintln!("help: review the overlay, then {}", escape(&next_step(path, source)?));
+        }
+        Ok(status)
+    }
+
+    /// One plan for each value of the name that has the most.
+    fn plans(&self, Subject { document, hints, selection }: &Subject) -> Result<Vec<Plan>, String> {
+        let values = named_values(self.arguments, document)?;
+        let count = values.values().map(Vec::len).max().unwrap_or(1);
+        let plans = (0..count).map(|index| {
+            let options = options_of_run(self.arguments, &values, index);
+            let plan = plan(self.arguments, document, options)?;
+            Ok(plan.select(selection.clone()).hints(hints.clone()))
+        });
+        plans.collect()
+    }
+
+    /// Runs each plan on the subject's operations, and writes the actions for all responses.
+    fn pass(
+        &self,
+        subject: &Subject,
+        overlay: &Overlay,
+        plans: &[Plan],
+        interruption: &Arc<AtomicBool>,
+    ) -> Result<Pass, String> {
+        let mut reports = Vec::new();
+        for plan in plans {
+            let plan = plan.clone().select(subject.selection.clone()).hints(subject.hints.clone());
+            let plan = plan.record(overlay).interrupt_on(Arc::clone(interruption));
+            // Such a report prints nothing before it is finished.
+            let mut report = Report::new(http::Format::Json);
+            plan.check_server(self.client, &subject.document, &mut report)
+                .map_err(|error| error.to_string())?;
+            reports.push(report);
+            if interruption.load(Ordering::Relaxed) {
+                break;
+            }
+        }
+        Ok(Pass { written: overlay.write()?, reports })
+    }
+
+    fn moved_operations(&self, written: &WrittenOverlay) -> Result<Subject, String> {
+        let (document, hints) = self.load_repaired()?;
+        let titles: Vec<String> = written.moved.iter().map(|moved| moved.new.clone()).collect();
+        let selection = Selection::new(&document, &hints, &titles, &[])?;
+        Ok(Subject { document, hints, selection })
+    }
+
+    fn load_repaired(&self) -> Result<(Document, Hints), String> {
+        let loaded = self.source.load_with(&self.overlays());
+        loaded.map(Document::from_loaded).map_err(|error| {
+            format!("failed to apply the new actions in `{}`: {error}", self.path.display())
+        })
+    }
+
+    /// The overlays that the document was read with, and the written one as the last.
+    fn overlays(&self) -> Vec<PathBuf> {
+        let mut overlays = self.source.files.overlays.clone();
+        if !overlays.iter().any(|applied| is_same_file(applied, self.path)) {
+            overlays.push(self.path.to_owned());
+        }
+        overlays
+    }
+
+    fn print_report(&self, passes: &[&Pass], title: &str) -> ExitStatus {
+        let mut summary = RepairSummary::default();
+        passes.iter().for_each(|pass| summary.add(&pass.written, &pass.reports));
+
+        let mut report = Report::new(self.arguments.format.into());
+        summary.checks().into_iter().for_each(|check| report.add(check));
+        // The text is complete, and its last line would count lists rather than mismatches.
+        if self.arguments.format != Format::Text {
+            report.finish(title);
+        }
+        if report.count(Outcome::Fail) == 0 { ExitStatus::Success } else { ExitStatus::Failure }
+    }
+}

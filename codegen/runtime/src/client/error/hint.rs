@@ -8,6 +8,7 @@ use crate::client::forwarding::FORWARDED;
 use crate::client::incoming::{Candidate, ExpectedResponses, Head, Side};
 use crate::client::reply::RawResponse;
 use crate::client::server_message::one_line;
+use crate::client::span::CallName;
 use crate::json::decoding::failure::reports_failure;
 use crate::json::{Json, Mode};
 use crate::message::media::{essence, is_json};
@@ -65,28 +66,43 @@ pub(in crate::client) fn overlay_for_untyped_json(
 
 /// The next step after a tolerant client has failed to decode a response. Only a success with JSON
 /// that reports no failure suggests a wrong document. The text has nothing from the call.
-pub(super) fn overlay_for_mismatch(spec: &RequestSpec, response: &RawResponse) -> Option<String> {
+pub(super) fn overlay_for_mismatch(name: CallName, response: &RawResponse) -> Option<String> {
     let RawResponse { status, headers, body, .. } = response;
     let is_result = status.is_success()
         && Mode::Tolerant.scan(body).is_ok()
         && !reports_failure(body)
         && !is_problem(&Head::new(*status, headers.clone()));
-    // A webhook has no path, and `conform` doesn't call it.
-    let path = spec.path.split('?').next().filter(|path| is_result && path.starts_with('/'))?;
+    is_result.then(|| repair_command(name))?
+}
 
-    let only = format!("--only '{} {}'", spec.method, path.replace('\'', r"'\''"));
-    Some(if matches!(spec.method, "GET" | "OPTIONS" | "TRACE" | "QUERY") {
-        format!(
-            "to repair the document, run `counterpart conform SERVER --write-overlay \
-             observed.yaml {only}`, with `--value` for parameters and `--header` for credentials"
-        )
-    } else {
-        format!(
-            "`counterpart conform --write-overlay` can repair the document, but doesn't call a \
-             write by default; see \"Generating an overlay from real responses\" in the manual, \
-             and use `{only}`"
-        )
-    })
+/// The next step after a redirect that only adds or removes the path's trailing slash.
+pub(super) fn overlay_for_redirect(name: CallName, response: &RawResponse) -> Option<String> {
+    let location = response.headers.get(LOCATION)?.to_str().ok()?.split(['?', '#']).next()?;
+    let path = name.spec.path.split('?').next()?;
+    let mut found = location.trim_end_matches('/').rsplit('/');
+    let has_path = path
+        .trim_matches('/')
+        .rsplit('/')
+        .all(|segment| found.next().is_some_and(|found| found == segment || segment.contains('{')));
+
+    let is_respelled = has_path && location.ends_with('/') != path.ends_with('/');
+    (response.status.is_redirection() && is_respelled).then(|| repair_command(name))?
+}
+
+/// Each contract gets its own file, since a project may call several APIs. For a write, `conform`
+/// finds a `GET` that returns the same schema.
+fn repair_command(CallName { contract, spec }: CallName) -> Option<String> {
+    // A webhook has no path, and `conform` doesn't call it.
+    let path = spec.path.split('?').next().filter(|path| path.starts_with('/'))?;
+    let path = path.replace('\'', r"'\''");
+    let suffix = contract.map(|contract| format!("-{contract}")).unwrap_or_default();
+    let suffix = suffix.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-");
+    Some(format!(
+        "to repair the document, run `counterpart conform SERVER --write-overlay \
+         observed{suffix}.yaml --only '{} {path}'`, with `--value` for parameters and `--header` \
+         for credentials",
+        spec.method
+    ))
 }
 
 /// The text omits the password and the query of the target, which can be a signature, and the path

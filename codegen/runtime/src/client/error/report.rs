@@ -1,6 +1,6 @@
 //! What is known about a failed call, and the text that says it.
 
-use super::hint::{hint, overlay_for_mismatch};
+use super::hint::{hint, overlay_for_mismatch, overlay_for_redirect};
 use super::validation_message::ValidationMessage;
 use super::{Cause, DecodeFailure, TransportError, UNSENDABLE};
 use crate::client::closest::Mismatch;
@@ -150,15 +150,19 @@ impl Report {
         self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
     }
 
-    /// How to repair the document, if a body doesn't match it.
+    /// How to repair the document, if a body or a path doesn't match it.
     fn repair(&self, cause: &Cause) -> Option<String> {
         let is_mismatch = match cause {
             Cause::Decode(failure) => matches!(failure.error, Some(DecodeError::Invalid(_))),
             Cause::Undocumented(_) => matches!(self.mismatch, Mismatch::Content(_)),
             _ => false,
         };
-        let response = self.response.as_ref().filter(|_| self.is_tolerant && is_mismatch)?;
-        overlay_for_mismatch(self.name.spec, response)
+        let response = self.response.as_ref().filter(|_| self.is_tolerant)?;
+        if is_mismatch {
+            overlay_for_mismatch(self.name, response)
+        } else {
+            overlay_for_redirect(self.name, response)
+        }
     }
 
     /// Quotes the server, without repeating the status or a message.

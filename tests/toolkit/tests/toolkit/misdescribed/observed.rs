@@ -7,6 +7,7 @@ use std::fmt::Display;
 
 use axum::Router;
 use axum::http::header::CONTENT_TYPE;
+use axum::response::Redirect;
 use axum::routing::get;
 use counterpart::client::{TestDouble, Tolerance};
 use counterpart::{Encode, Json, encode_to_string};
@@ -57,8 +58,10 @@ async fn serve() -> String {
     let site = ROWS.iter().fold(Router::new(), |site, &(path, body, ..)| {
         site.route(path, get(move || async move { ([(CONTENT_TYPE, "application/json")], body) }))
     });
-    let site = site.route("/report", get(|| async { b"\x89PNG".as_slice() }));
+    listen(site.route("/report", get(|| async { b"\x89PNG".as_slice() }))).await
+}
 
+async fn listen(site: Router) -> String {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let base = format!("http://{}", listener.local_addr().unwrap());
     println!("listening on {base}");
@@ -88,8 +91,8 @@ macro_rules! results {
 fn outcome(path: &str, body: &str, result: &Result<String, String>) -> Outcome {
     let json = |text: &str| text.parse::<serde_json::Value>().unwrap();
     let advice = format!(
-        "--write-overlay observed.yaml --only 'GET {path}'`, with `--value` for parameters and \
-         `--header` for credentials"
+        "--write-overlay observed-observed-before.yaml --only 'GET {path}'`, with `--value` for \
+         parameters and `--header` for credentials"
     );
     match result {
         Ok(value) if json(value) == json(body) => Whole,
@@ -136,7 +139,7 @@ async fn conform_writes_that_overlay() {
 }
 
 #[tokio::test]
-async fn a_write_points_to_the_manual_and_a_strict_client_gets_no_advice() {
+async fn a_write_names_its_command_and_a_strict_client_gets_no_advice() {
     let service = TestDouble::default();
     let body: Json = r#"{"id":1,"meta":[]}"#.parse().unwrap();
     service.respond::<before::operations::PutProjectRequest>(200, &body);
@@ -144,12 +147,22 @@ async fn a_write_points_to_the_manual_and_a_strict_client_gets_no_advice() {
     let project = || before::types::ProjectRequest::new(1);
 
     let error = text(client.put_project(project()).await).unwrap_err();
-    assert!(error.ends_with("in the manual, and use `--only 'PUT /project'`"), "{error}");
+    assert!(error.contains(".yaml --only 'PUT /project'`, with"), "{error}");
     assert!(!error.contains("--all"), "{error}");
 
     let strict = client.with_tolerance(Tolerance::Strict);
     let error = text(strict.put_project(project()).await).unwrap_err();
     assert!(error.ends_with("but is an array"), "{error}");
+}
+
+#[tokio::test]
+async fn a_redirect_only_names_the_command_if_it_adds_a_slash() {
+    for (location, has_advice) in [("/user/", true), ("/login/", false), ("/v2/user", false)] {
+        let site = Router::new().route("/user", get(move || async move { Redirect::to(location) }));
+        let client = before::client::Client::new(listen(site).await);
+        let error = text(client.get_user().await).unwrap_err();
+        assert_eq!(error.contains("--only 'GET /user'"), has_advice, "{error}");
+    }
 }
 
 #[tokio::test]

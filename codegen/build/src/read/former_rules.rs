@@ -1,7 +1,7 @@
 //! The ways in which 0.1 releases could read an OpenAPI document.
 //!
 //! A change's ID depends on them, and accept files store IDs. So `diff` compares two versions under
-//! these rules if an entry matches nothing otherwise. Nothing else reads a document this way.
+//! these rules if an entry matches nothing otherwise. `conform --accept` does the same for its IDs.
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "the rules are independent")]

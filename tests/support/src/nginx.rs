@@ -54,7 +54,9 @@ impl ReloadableNginx {
     #[must_use]
     pub fn start(program: &Path, directory: &Path, http: &str) -> Self {
         write_settings(directory, http);
-        let master = launch(program, directory, "master_process on;");
+        // Started by root, the worker would become `nobody`, and couldn't buffer a large body in the
+        // directory. For other users, nginx ignores the directive.
+        let master = launch(program, directory, "master_process on; user root;");
         Self { master, directory: directory.to_owned() }
     }
 

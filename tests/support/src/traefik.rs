@@ -43,7 +43,7 @@ pub fn errors_during_restarts(
             "healthCheck": {"path": "/readyz", "interval": "1s"},
         }}},
     }});
-    let traefik = Traefik::start(program, folder, &routes.to_string());
+    let traefik = Traefik::start(program, folder, &routes.to_string(), &[]);
     traefik.wait_until_up(2);
 
     errors_under_load(traefik.address, Connections::KeptAlive, request, || {
@@ -67,19 +67,20 @@ pub struct Traefik {
 }
 
 impl Traefik {
-    /// Starts Traefik with a dynamic configuration in YAML, for the `web` entry point.
+    /// Starts Traefik with a dynamic configuration in YAML, for the `web` entry point. `flags` add
+    /// to its static configuration.
     ///
     /// # Panics
     ///
     /// If Traefik doesn't start.
     #[must_use]
-    pub fn start(program: &Path, folder: &Path, routes: &str) -> Self {
+    pub fn start(program: &Path, folder: &Path, routes: &str, flags: &[&str]) -> Self {
         fs::write(folder.join("routes.yaml"), routes).unwrap();
 
         let [address, api] = [reserve_address(), reserve_address()];
         let mut command = Command::new(program);
         command.args(["--global.checkNewVersion=false", "--global.sendAnonymousUsage=false"]);
-        command.args(["--api.insecure", "--log.level=DEBUG"]);
+        command.args(["--api.insecure", "--log.level=DEBUG"]).args(flags);
         command.arg("--providers.file.filename=routes.yaml").current_dir(folder);
         command.arg(format!("--entryPoints.web.address={address}"));
         command.arg(format!("--entryPoints.traefik.address={api}"));

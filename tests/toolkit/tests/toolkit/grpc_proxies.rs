@@ -1,5 +1,5 @@
 //! A new gRPC service with Connect, started with its image's variables, loses no call behind the
-//! guide's nginx and Traefik configurations.
+//! guide's nginx and Traefik configurations, however long, large or invalid the call is.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -14,7 +14,7 @@ use counterpart_test_support::components::{soak_component, soak_tests};
 use counterpart_test_support::connection::Connection;
 use counterpart_test_support::load::{Connections, errors_under_load};
 use counterpart_test_support::markdown::blocks;
-use counterpart_test_support::nginx::ReloadableNginx;
+use counterpart_test_support::nginx::{Nginx, ReloadableNginx};
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::root;
@@ -22,10 +22,12 @@ use counterpart_test_support::traefik::Traefik;
 use tonic_health::pb::HealthCheckRequest;
 use tonic_health::pb::health_client::HealthClient;
 
+use crate::grpc_probes as probes;
 use crate::restarts::{build_service, start_like_the_image};
 
 const PROTO: &str = r#"syntax = "proto3";
 package shop.v1;
+import "buf/validate/validate.proto";
 import "google/api/annotations.proto";
 
 service Shop {
@@ -35,6 +37,7 @@ service Shop {
 message Delay { uint32 milliseconds = 1; }
 "#;
 
+const STUB: &str = "Err(grpc::Failure::Unimplemented)";
 const HANDLER: &str = "
     tokio::time::sleep(std::time::Duration::from_millis(request.milliseconds.into())).await;
     Ok(request)";
@@ -49,6 +52,9 @@ const AUTHENTICATED_SERVICE: &str = r#"service(app.clone()).authenticate(async |
 /// The servers' addresses in the guide.
 const PLACEHOLDERS: [&str; 2] = ["10.0.0.1:50051", "10.0.0.2:50051"];
 
+/// The part of Traefik's configuration that can't go in `routes.yaml`.
+const TRAEFIK_FLAG: &str = "--entryPoints.web.transport.respondingTimeouts.readTimeout=0";
+
 const RESTARTS: usize = 4;
 const POLLERS: usize = 100;
 const POLLS: usize = 5;
@@ -60,13 +66,16 @@ static SERVICE: LazyLock<(PathBuf, PathBuf)> = LazyLock::new(|| {
     let project = empty_directory("proxied");
     // `init` looks for no project above a repository.
     fs::create_dir(project.join(".git")).unwrap();
-    fs::write(project.join("shop.proto"), PROTO).unwrap();
-    let edits = [
-        ("src/handlers/shop.rs", "Err(grpc::Failure::Unimplemented)", HANDLER),
+    fs::write(project.join("shop.proto"), format!("{PROTO}{}", probes::SERVICES)).unwrap();
+    let mut edits = vec![
+        ("src/handlers/shop.rs", STUB, HANDLER),
         ("src/lib.rs", "service(app.clone())", AUTHENTICATED_SERVICE),
         ("src/lib.rs", "REST_BINDINGS)", "REST_BINDINGS).accept_connect()"),
     ];
-    let program = build_service(&project, &["shop.proto", "-I", "."], &edits);
+    edits.extend(probes::HANDLERS.map(|(file, handler)| (file, STUB, handler)));
+    let imports = root().join("tests/toolkit/protos");
+    let contract = ["shop.proto", "-I", ".", "-I", imports.to_str().unwrap()];
+    let program = build_service(&project, &contract, &edits);
     (project, program)
 });
 
@@ -75,10 +84,7 @@ fn no_call_is_lost_behind_nginx() {
     let Some(program) = soak_component("COUNTERPART_NGINX") else { return };
     let addresses = [reserve_address(), reserve_address()];
     let mut servers = addresses.map(start);
-    let address = reserve_address();
-    let settings = configuration("shop.conf", addresses);
-    assert!(settings.contains("listen 8080;"));
-    let settings = settings.replace("listen 8080;", &format!("listen {address};"));
+    let (address, settings) = nginx_settings(addresses);
     let nginx = ReloadableNginx::start(&program, &empty_directory("nginx"), &settings);
 
     assert_none_lost(&errors_of_polls(address));
@@ -101,9 +107,7 @@ fn no_call_is_lost_behind_traefik() {
     let Some(program) = soak_component("COUNTERPART_TRAEFIK") else { return };
     let addresses = [reserve_address(), reserve_address()];
     let mut servers = addresses.map(start);
-    let routes = configuration("routes.yaml", addresses);
-    let traefik = Traefik::start(&program, &empty_directory("traefik"), &routes);
-    traefik.wait_until_up(2);
+    let traefik = start_traefik(&program, "traefik", addresses);
 
     tokio::runtime::Runtime::new().unwrap().block_on(async {
         let url = format!("http://{}", traefik.address);
@@ -122,6 +126,41 @@ fn no_call_is_lost_behind_traefik() {
         }
     });
     assert_none_lost(&errors);
+}
+
+#[test]
+fn unusual_calls_pass_through_nginx() {
+    let Some(program) = soak_component("COUNTERPART_NGINX") else { return };
+    let addresses = [reserve_address(), reserve_address()];
+    let _servers = addresses.map(start);
+    let plain = Nginx::in_front_of(&program, &empty_directory("default-nginx"), addresses[0]);
+    probes::invalid_requests_get_their_error(plain.address);
+
+    let (address, settings) = nginx_settings(addresses);
+    let _nginx = ReloadableNginx::start(&program, &empty_directory("probed-nginx"), &settings);
+    probes::invalid_requests_get_their_error(address);
+    probes::the_largest_error_arrives(address);
+    probes::the_largest_request_arrives(address);
+    probes::metadata_arrives_but_a_forged_address_does_not(address);
+    probes::a_quiet_stream_stays_open(address);
+}
+
+#[test]
+fn unusual_calls_pass_through_traefik() {
+    let Some(program) = soak_component("COUNTERPART_TRAEFIK") else { return };
+    let addresses = [reserve_address(), reserve_address()];
+    let _servers = addresses.map(start);
+    let traefik = start_traefik(&program, "probed-traefik", addresses);
+
+    probes::invalid_requests_get_their_error(traefik.address);
+    probes::the_largest_error_arrives(traefik.address);
+    probes::the_largest_request_arrives(traefik.address);
+    probes::metadata_arrives_but_a_forged_address_does_not(traefik.address);
+    std::thread::scope(|scope| {
+        scope.spawn(|| probes::a_quiet_stream_stays_open(traefik.address));
+        let runtime = tokio::runtime::Runtime::new().unwrap();
+        runtime.block_on(probes::a_long_request_stream_finishes(traefik.address));
+    });
 }
 
 #[test]
@@ -155,9 +194,30 @@ fn start(address: SocketAddr) -> Program {
     server
 }
 
+/// Returns an address for nginx, and the guide's configuration for that address.
+fn nginx_settings(servers: [SocketAddr; 2]) -> (SocketAddr, String) {
+    let address = reserve_address();
+    let settings = configuration("shop.conf", servers);
+    assert!(settings.contains("listen 8080;"));
+    (address, settings.replace("listen 8080;", &format!("listen {address};")))
+}
+
+/// Starts Traefik as the guide says, and waits until it has found both servers.
+fn start_traefik(program: &Path, directory: &str, servers: [SocketAddr; 2]) -> Traefik {
+    assert!(guide().contains(TRAEFIK_FLAG));
+    let routes = configuration("routes.yaml", servers);
+    let traefik = Traefik::start(program, &empty_directory(directory), &routes, &[TRAEFIK_FLAG]);
+    traefik.wait_until_up(2);
+    traefik
+}
+
+fn guide() -> String {
+    fs::read_to_string(root().join("docs/guide/grpc-deployment.md")).unwrap()
+}
+
 /// Returns a file from the guide, with these servers.
 fn configuration(file: &str, servers: [SocketAddr; 2]) -> String {
-    let page = fs::read_to_string(root().join("docs/guide/grpc-deployment.md")).unwrap();
+    let page = guide();
     let mut text = blocks(&page).into_iter().find(|block| block.head.ends_with(file)).unwrap().text;
     for (placeholder, address) in PLACEHOLDERS.into_iter().zip(servers) {
         assert!(text.contains(placeholder), "{text}");

@@ -26,6 +26,8 @@ mod forms;
 #[cfg(feature = "full")]
 mod generated_crates;
 #[cfg(all(feature = "full", unix))]
+mod grpc_probes;
+#[cfg(all(feature = "full", unix))]
 mod grpc_proxies;
 #[cfg(feature = "full")]
 mod grpc_service;

@@ -35,7 +35,7 @@ const URL: &str = "\"http://127.0.0.1:8080\"";
 const READINESS_PATH: &str = "/readyz";
 const READINESS_LINES: [&str; 2] = [
     "        .with_readiness(\"/readyz\")\n",
-    "\nPoint your load balancer's health check at `/readyz`, which fails during that delay.\n",
+    "\nPoint your load balancer's health check at `/readyz`, which fails during the shutdown delay.\n",
 ];
 
 /// The end of the README's table of variables, and what follows it if the contract has cursors.

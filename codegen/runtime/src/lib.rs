@@ -125,8 +125,8 @@ mod types;
 pub mod webhooks;
 
 pub use json::{
-    Decode, DecodeError, Encode, Invalid, Json, JsonObject, SyntaxError, Violation, ViolationKind,
-    decode, decode_tolerantly, encode, encode_to_string, validate,
+    Decode, DecodeError, Encode, Invalid, Json, JsonObject, SyntaxError, UndeclaredProperties,
+    Violation, ViolationKind, decode, decode_tolerantly, encode, encode_to_string, validate,
 };
 pub use types::{Base64, Cursor, Date, DateTime, Decimal, Duration, Optional, Time, Uri};
 pub use uuid::Uuid;

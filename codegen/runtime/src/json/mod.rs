@@ -21,6 +21,7 @@
 //! | the text of a violation | `error_text.rs`; `violation.rs` has the error types |
 //! | checking a Rust value | `validation.rs` |
 //! | values without a schema | `untyped.rs` |
+//! | the undeclared properties that a client sends back | `undeclared.rs` |
 
 #[cfg(any(feature = "client", feature = "server"))]
 mod arrived;
@@ -32,6 +33,7 @@ pub(crate) mod rules;
 pub(crate) mod scan;
 pub(crate) mod small_string;
 pub(crate) mod tape;
+pub(crate) mod undeclared;
 pub(crate) mod untyped;
 mod validation;
 pub(crate) mod violation;
@@ -49,6 +51,7 @@ pub use rules::constant::Pin;
 pub use rules::number::Number;
 pub use rules::pattern::{Pattern, Text};
 pub use tape::Tape;
+pub use undeclared::UndeclaredProperties;
 pub use untyped::{Json, JsonObject};
 pub use validation::validate;
 pub use violation::{DecodeError, Invalid, SyntaxError, Violation, ViolationKind};

@@ -108,7 +108,7 @@ impl Json {
     }
 
     /// Copies the text of a validated value.
-    fn copy(value: Value<'_>) -> Self {
+    pub(crate) fn copy(value: Value<'_>) -> Self {
         let raw = value.tape.raw(value.node);
         // Text without line breaks can be used in line-based streams as it is. Searching the
         // smallest byte instead of the first line break has no early exit, so the compiler
@@ -260,6 +260,42 @@ impl JsonObject {
         self.0.get(member)
     }
 
+    /// Sets a property, and returns its previous value. A new property is added at the end.
+    ///
+    /// This rewrites the object's text, so use [`from_members`](Self::from_members) to build a large
+    /// object.
+    ///
+    /// ```
+    /// use counterpart::{Json, JsonObject};
+    ///
+    /// let fetched: Json = r#"{"size":1,"color":"red"}"#.parse()?;
+    /// let mut object = JsonObject::try_from(fetched)?;
+    /// assert_eq!(object.insert("size", 2), Some(Json::of(&1)));
+    /// assert_eq!(object.insert("name", "ada"), None);
+    /// assert_eq!(object.to_string(), r#"{"size":2,"color":"red","name":"ada"}"#);
+    /// # Ok::<(), counterpart::DecodeError>(())
+    /// ```
+    pub fn insert(&mut self, name: &str, value: impl Encode) -> Option<Json> {
+        let mut previous = None;
+        let mut w = Writer::default();
+        w.begin();
+        for (other, old) in self.members() {
+            if other == name {
+                w.member(name, &value);
+                previous = Some(old);
+            } else {
+                w.member(&other, &old);
+            }
+        }
+        if previous.is_none() {
+            w.member(name, &value);
+        }
+        w.end();
+
+        self.0 = Json(w.into_text().as_str().into());
+        previous
+    }
+
     /// Returns the properties in order.
     #[doc(alias = "properties", alias = "entries")]
     pub fn members(&self) -> Vec<(String, Json)> {
@@ -274,6 +310,15 @@ impl JsonObject {
     /// Converts the object into a [`Json`] value.
     pub fn into_json(self) -> Json {
         self.0
+    }
+}
+
+/// Fails unless the value is an object.
+impl TryFrom<Json> for JsonObject {
+    type Error = DecodeError;
+
+    fn try_from(json: Json) -> Result<Self, DecodeError> {
+        if json.kind() == Kind::Object { Ok(Self(json)) } else { json.read() }
     }
 }
 

@@ -4,6 +4,7 @@ use crate::json::{Decode, Encode, Invalid, Tape, Value, ViolationKind, encode, e
 use std::fmt;
 
 pub use crate::json::encoding::{debug, same};
+pub use crate::json::undeclared::WithoutUndeclared;
 pub use crate::types::comparison::hash;
 
 /// Checks the constraints of a value that was created in Rust.

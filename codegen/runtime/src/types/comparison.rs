@@ -2,13 +2,14 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::json::{Encode, Kind, Tape, Value, encode};
+use crate::json::encoding::comparable;
+use crate::json::{Encode, Kind, Tape, Value};
 use counterpart_formats::decimal::Decimal;
 
 /// Hashes the JSON of a value, regardless of the order of properties and the notation of numbers.
 /// Values that are [`same`](crate::__private::same) therefore have the same hash.
 pub fn hash(value: &dyn Encode, mut state: &mut dyn Hasher) {
-    let json = encode(value);
+    let json = comparable(value).into_bytes();
     match Tape::new(&json) {
         Ok(tape) => hash_value(Value::root(&tape), state),
         Err(_) => json.hash(&mut state),

@@ -22,5 +22,6 @@ mod serde_features;
 mod serde_numbers;
 mod syntax;
 mod tolerant_values;
+mod undeclared;
 mod validation;
 mod verdicts;

@@ -171,8 +171,14 @@ fn deep_values_keep_their_variants() {
 #[test]
 fn debug_output_has_only_names_and_the_discriminator() {
     let shape: Shape = kept(r#"{"kind":"ring","password":"hunter2"}"#);
-    assert_eq!(format!("{shape:?}"), r#"Shape {"kind":"ring","password":"[redacted]"}"#);
-    assert_eq!(format!("{:?}", Plain::Unrecognized(Json::of("hunter2"))), r#"Plain "[redacted]""#);
+    assert_eq!(
+        format!("{shape:?}"),
+        r#"Shape::Unrecognized {"kind":"ring","password":"[redacted]"}"#
+    );
+    assert_eq!(
+        format!("{:?}", Plain::Unrecognized(Json::of("hunter2"))),
+        r#"Plain::Unrecognized "[redacted]""#
+    );
 }
 
 #[cfg(feature = "serde")]

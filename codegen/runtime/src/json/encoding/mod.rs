@@ -4,7 +4,7 @@ mod merge;
 pub(crate) mod selector;
 mod strings;
 
-use crate::json::{Json, Kind, Pin, Tape, Value};
+use crate::json::{Json, Kind, Pin, Tape, UndeclaredProperties, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -70,21 +70,23 @@ fn text_of(bytes: Vec<u8>) -> String {
 
 /// Formats a value for `Debug` output: the name of the type and its JSON, without secrets.
 pub fn debug(name: &str, value: &dyn Encode, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let mut w = Writer { redacts: true, ..Writer::default() };
+    let mut w = Writer { redacts: true, omits_undeclared: true, ..Writer::default() };
     value.encode(&mut w);
     write!(f, "{name} {}", w.into_text())
 }
 
 /// Whether two values have the same encoding. Free-form JSON is compared by value.
 pub fn same(left: &dyn Encode, right: &dyn Encode) -> bool {
-    let write = |value: &dyn Encode| {
-        let mut w = Writer::default();
-        value.encode(&mut w);
-        (w.free_form, w.out)
-    };
-    let (free_form, left) = write(left);
-    let (_, right) = write(right);
-    left == right || free_form && crate::json::untyped::same_texts(&left, &right)
+    let (left, right) = (comparable(left), comparable(right));
+    left.out == right.out
+        || left.free_form && crate::json::untyped::same_texts(&left.out, &right.out)
+}
+
+/// Writes the part of a value that `==` and `Hash` look at.
+pub(crate) fn comparable(value: &dyn Encode) -> Writer {
+    let mut w = Writer { omits_undeclared: true, ..Writer::default() };
+    value.encode(&mut w);
+    w
 }
 
 /// A JSON text that is being written.
@@ -95,6 +97,8 @@ pub struct Writer {
     out: Vec<u8>,
     /// Whether secrets are omitted, for `Debug` output.
     pub(crate) redacts: bool,
+    /// Whether [`UndeclaredProperties`] are omitted, for `Debug` output and comparisons.
+    omits_undeclared: bool,
     /// Whether it contains free-form JSON, whose spelling can vary.
     free_form: bool,
     /// Whether it contains a cursor that this server has not sealed.
@@ -280,6 +284,13 @@ impl Writer {
     pub fn rest<T: Encode>(&mut self, named: &[&str], rest: &BTreeMap<String, T>) {
         for (name, value) in rest.iter().filter(|(name, _)| !named.contains(&name.as_str())) {
             self.member(name, value);
+        }
+    }
+
+    /// Like [`rest`](Self::rest), for properties that are only kept to be sent back.
+    pub fn undeclared(&mut self, named: &[&str], properties: &UndeclaredProperties) {
+        if !self.omits_undeclared && !properties.is_empty() {
+            self.rest(named, &**properties);
         }
     }
 

@@ -6,7 +6,7 @@ mod properties;
 mod tests;
 
 use crate::json::tape::{Child, FEW, Index, NameFilter};
-use crate::json::{Pin, Value, ViolationKind, error_text};
+use crate::json::{Json, Pin, UndeclaredProperties, Value, ViolationKind, error_text};
 use key_set::KeySet;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
@@ -273,6 +273,11 @@ impl<'t> Members<'t> {
         pinned || !self.object.tape.notes.is_quiet()
     }
 
+    /// Accepts a property without reading its value.
+    pub fn skip(&mut self, name: &'static str) {
+        self.find(name);
+    }
+
     /// Ends an object that allows undeclared properties.
     pub fn open(&self) -> bool {
         self.ends(true)
@@ -373,6 +378,30 @@ impl<'t> Members<'t> {
         }
         self.finish();
         rest
+    }
+
+    /// Copies the undeclared properties without reading them. Ending the object then counts them as
+    /// dropped, so the copy affects neither a union's choice nor the detection of failures.
+    #[inline]
+    pub fn undeclared(&self) -> UndeclaredProperties {
+        if self.is_all_read() { UndeclaredProperties::default() } else { self.copy_unread() }
+    }
+
+    #[inline(never)]
+    fn copy_unread(&self) -> UndeclaredProperties {
+        let tape = self.object.tape;
+        let mut copy = UndeclaredProperties::default();
+        if tape.notes.faults() != self.faults {
+            return copy;
+        }
+
+        for key in self.those(false).filter(|key| !tape.tracker.is_kept_by_other_variant(*key)) {
+            if self.object.spend_on_entry(&*copy).is_none() {
+                break;
+            }
+            copy.insert(tape.str(key).into_owned(), Json::copy(self.object.at(key + 1)));
+        }
+        copy
     }
 
     /// Marks every property as read.

@@ -387,11 +387,18 @@ impl<'t> Value<'t> {
     }
 
     fn read_chosen(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
-        union.read(choice.first.variant, self)?;
         let Some(further) = &choice.further else {
+            union.read(choice.first.variant, self)?;
             union.keep();
             return Some(());
         };
+        self.among_variants(&choice.first.dropped, || {
+            self.read_several(&choice.first, further, union)
+        })
+    }
+
+    fn read_several(self, first: &Match, further: &[Match], union: &dyn Union<'t>) -> Option<()> {
+        union.read(first.variant, self)?;
         self.spend_memory((1 + further.len()) * union.size())?;
         union.keep_several(further.len(), &|position| {
             let other = further.get(position)?;

@@ -13,11 +13,19 @@ use std::rc::Rc;
 pub(crate) struct Tracker {
     is_on: Cell<bool>,
     regions: RefCell<Vec<Rc<Region>>>,
+    /// While several variants of one value are decoded: what all of them drop.
+    dropped_by_all: RefCell<Option<Dropped>>,
 }
 
 impl Tracker {
     pub(super) fn is_on(&self) -> bool {
         self.is_on.get()
+    }
+
+    /// Returns true if the current variant drops this key, but another variant of the same value
+    /// holds it. A second copy would undo a program's changes to that variant.
+    pub(crate) fn is_kept_by_other_variant(&self, key: u32) -> bool {
+        self.dropped_by_all.borrow().as_ref().is_some_and(|dropped| !dropped.contains(key))
     }
 }
 
@@ -56,6 +64,18 @@ impl Dropped {
 
     pub(super) fn bytes(&self) -> usize {
         self.0.as_ref().map_or(0, |region| region.bytes)
+    }
+
+    fn contains(&self, node: u32) -> bool {
+        let mut regions = self.0.as_slice();
+        loop {
+            let at = regions.partition_point(|region| region.range.end <= node);
+            match regions.get(at).filter(|region| region.range.contains(&node)) {
+                Some(region) if region.parts.is_empty() => return true,
+                Some(region) => regions = &region.parts,
+                None => return false,
+            }
+        }
     }
 
     /// What both drop. Variants share the regions of remembered unions, so the time does not grow
@@ -137,6 +157,18 @@ impl Value<'_> {
         let outer = is_on.replace(is_on.get() || rule == Rule::Several);
         let outcome = read();
         is_on.set(outer);
+        outcome
+    }
+
+    /// Runs `read`, which decodes several variants of this value that all drop `dropped`.
+    pub(super) fn among_variants<R>(self, dropped: &Dropped, read: impl FnOnce() -> R) -> R {
+        let current = &self.tape.tracker.dropped_by_all;
+        let outer = current.take();
+        let both =
+            outer.as_ref().map_or_else(|| dropped.clone(), |outer| outer.common(dropped, self));
+        current.replace(Some(both));
+        let outcome = read();
+        current.replace(outer);
         outcome
     }
 

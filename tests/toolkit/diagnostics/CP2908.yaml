@@ -12,4 +12,4 @@ paths:
             application/json:
               schema:
                 required: [code]
-                properties: { code: { enum: [/problems/order/expired, /problems/coupon/expired] } }
+                properties: { code: { enum: [too-late, too_late] } }

@@ -55,30 +55,60 @@ fn problem(name: &str, media_type: &str, property: (&str, &str)) -> String {
     file(name, response(409, media_type, &properties), "problem.rs")
 }
 
-/// The names that have the warning, for the codes of each status in two versions.
-fn numbered(codes: &[(u16, &str)], published: Option<&str>) -> Vec<String> {
+/// Generates a contract with the codes of each status, after a version with the `published` codes.
+fn with_codes(name: &str, codes: &[(u16, &str)], published: Option<&str>) -> Product {
     let error = |&(status, codes): &(u16, &str)| {
         response(status, PROBLEM, &[("code", &format!("{{ enum: [{codes}] }}"))])
     };
-    let published = published.map(|codes| document("numbered", "1.0.0", &[error(&(409, codes))]));
-    let present = document("numbered", "1.1.0", &codes.iter().map(error).collect::<Vec<_>>());
-    let product = generate(present, Vec::from_iter(published));
+    let published = published.map(|codes| document(name, "1.0.0", &[error(&(409, codes))]));
+    let present = document(name, "1.1.0", &codes.iter().map(error).collect::<Vec<_>>());
+    generate(present, Vec::from_iter(published))
+}
+
+/// The names that have the warning.
+fn numbered(codes: &[(u16, &str)], published: Option<&str>) -> Vec<String> {
+    let product = with_codes("numbered", codes, published);
     let found = product.diagnostics.iter().filter(|found| found.code.id == "CP2908");
     found.map(|found| found.message.split('`').nth(3).unwrap().to_owned()).collect()
 }
 
 #[test]
+fn codes_with_the_same_end_take_as_many_segments_as_they_need() {
+    for (codes, published, expected) in [
+        ("/p/order/expired, /p/coupon/expired", None, "OrderExpired CouponExpired"),
+        (
+            "/p/card/expired, /q/card/expired, /p/pass/expired",
+            None,
+            "PCardExpired QCardExpired PassExpired",
+        ),
+        ("/card/expired, /old/card/expired", None, "CardExpired409 OldCardExpired"),
+        ("/card/expired, expired", None, "CardExpired Expired409"),
+        ("'urn:a:option', 'https://example.com/b#option'", None, "AOption BOption"),
+        ("/p/coupon/expired, /p/card/expired", Some("/p/coupon/expired"), "Expired CardExpired"),
+    ] {
+        let product = with_codes("segments", &[(409, codes)], published);
+        assert!(product.diagnostics.iter().all(|found| found.code.id != "CP2908"), "{codes}");
+
+        let problems = product.contract.unwrap().problems;
+        let name = |code: &str| {
+            let mut problems = problems.iter();
+            problems.find(|one| one.code == code.trim_matches('\'')).unwrap().rust.as_str()
+        };
+        assert_eq!(codes.split(", ").map(name).collect::<Vec<_>>().join(" "), expected);
+    }
+}
+
+#[test]
 fn a_number_in_a_name_causes_a_warning_until_it_is_published() {
-    let two = "/order/expired, /coupon/expired";
-    assert_eq!(numbered(&[(409, two)], None), ["Expired2"]);
-    assert_eq!(numbered(&[(409, "/a/v2, /b/v2")], None), ["V2_2"]);
-    assert_eq!(numbered(&[(409, "/a/option, /b/option")], None), ["OptionProblem2"]);
+    let two = "not-found, not_found";
+    assert_eq!(numbered(&[(409, two)], None), ["NotFound2"]);
+    assert_eq!(numbered(&[(409, "/a/v-2, /a/v_2")], None), ["V2_2"]);
     assert_eq!(numbered(&[(409, "expired, Expired")], None), ["Expired409"]);
     assert!(numbered(&[(409, "expired, expired2")], None).is_empty());
     assert!(numbered(&[(409, "expired"), (410, "expired")], None).is_empty());
 
     assert!(numbered(&[(409, two)], Some(two)).is_empty());
-    assert_eq!(numbered(&[(409, &format!("{two}, /pass/expired"))], Some(two)), ["Expired3"]);
+    assert_eq!(numbered(&[(409, &format!("{two}, notFound"))], Some(two)).len(), 1);
 }
 
 #[test]

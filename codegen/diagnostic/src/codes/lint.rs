@@ -46,21 +46,17 @@ crate::code::codes! {
     /// a type whose `Debug` implementation redacts it. The generator can't detect this, so you'll
     /// also need to add this code to `accept` in `counterpart.toml`.
     SECRET_IN_ALIAS = "CP2907" "a type alias cannot hide a secret";
-    /// Several problems would have the same Rust name, so they're numbered in alphabetical order of
-    /// their codes. A new code can therefore take over an existing name. Handlers and callers would
-    /// still compile, but would send and match the wrong code.
+    /// Several problems would have the same Rust name, and neither their statuses nor their codes'
+    /// segments tell them apart. They're numbered in alphabetical order, so a new code can take
+    /// over an existing name. Handlers and callers would still compile, but use the wrong code.
     ///
     /// ```yaml
-    /// code: { enum: [/problems/coupon/expired, /problems/order/expired] }
+    /// code: { enum: [not-found, not_found] }
     /// ```
     ///
-    /// These become `Expired` and `Expired2`. If you add `/problems/card/expired`, `Expired` refers
-    /// to the card instead of the coupon.
-    ///
-    /// Run `counterpart publish`: names in a published version are stable, and don't trigger this
-    /// warning. Alternatively, make each code's last segment unique, as in
-    /// `/problems/order-expired`. If one code has different bodies or headers for the same status,
-    /// make those responses consistent.
+    /// These become `NotFound` and `NotFound2`. Rename one of the codes, or run
+    /// `counterpart publish`, since names in a published version are stable. If one code has
+    /// different bodies or headers for the same status, make those responses consistent.
     ///
     /// For a third-party document, check the names after every update, and add this code to
     /// `accept` in `counterpart.toml`.

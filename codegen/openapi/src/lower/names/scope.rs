@@ -33,6 +33,12 @@ impl Scope {
     /// with their next spelling. Claims without a spelling left get numbers. The order of the
     /// claims makes no difference.
     pub(crate) fn assign(&mut self, claims: &[Claim]) -> Vec<String> {
+        let names = self.assign_spellings(claims);
+        self.number(claims, names)
+    }
+
+    /// Like [`assign`](Self::assign), but returns `None` for the claims that need a number.
+    pub(crate) fn assign_spellings(&mut self, claims: &[Claim]) -> Vec<Option<String>> {
         let mut names: Vec<Option<String>> = vec![None; claims.len()];
         let rounds = claims.iter().map(|claim| claim.spellings().len()).max().unwrap_or_default();
         for round in 0..rounds {
@@ -48,8 +54,7 @@ impl Scope {
                 }
             }
         }
-        self.number(claims, &mut names);
-        names.into_iter().map(Option::unwrap_or_default).collect()
+        names
     }
 
     /// Like [`assign`](Self::assign), but the claims marked `true` get the identifiers that they'd
@@ -89,10 +94,14 @@ impl Scope {
 
     /// Gives numbers to the remaining claims: the plainest spelling first, then the same with 2, 3
     /// and so on.
-    fn number(&mut self, claims: &[Claim], names: &mut [Option<String>]) {
+    pub(crate) fn number(
+        &mut self,
+        claims: &[Claim],
+        mut names: Vec<Option<String>>,
+    ) -> Vec<String> {
         let mut next: BTreeMap<String, usize> = BTreeMap::new();
         let mut nameless: Vec<(&Claim, &mut Option<String>)> =
-            claims.iter().zip(names).filter(|(_, name)| name.is_none()).collect();
+            claims.iter().zip(&mut names).filter(|(_, name)| name.is_none()).collect();
         nameless.sort_by_key(|(claim, _)| claim.order());
         for (claim, name) in nameless {
             let plainest = claim
@@ -110,6 +119,7 @@ impl Scope {
                 }
             });
         }
+        names.into_iter().map(Option::unwrap_or_default).collect()
     }
 
     fn unreserved(&self, identifier: &str) -> String {

@@ -7,26 +7,63 @@ use counterpart_model::{
     ErrorCase, ErrorKind, MemberSource, Name, Operation, OperationNames, Problem, Type,
 };
 
-/// Names the problems by their codes. If a code has several problems, the status follows.
+/// The characters between the segments of a code that's a URI.
+const SEPARATORS: [char; 3] = ['/', '#', ':'];
+
+/// Names the problems by their codes. If that's ambiguous, a name gains the status, or else more
+/// segments of its code.
 ///
 /// Those from the index `of_webhooks` on get the names that the others leave.
 pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize) {
-    let claim = |problem: &Problem| {
-        let code = word(&problem.code);
-        let mut members: Vec<&str> =
-            problem.members.iter().map(|member| member.wire.as_str()).collect();
-        members.sort_unstable();
-        let order = format!("{} {} {}", problem.code, problem.status, members.join(" "));
-        Claim::variant(code).or(format!("{}{}", pascal(code), problem.status)).ordered_by(&order)
-    };
-    let claims: Vec<Claim> = problems.iter().map(claim).collect();
-    let (first, second) = claims.split_at(of_webhooks.min(claims.len()));
+    let (first, second) = problems.split_at(of_webhooks.min(problems.len()));
     let mut scope = Scope::avoiding(&PROBLEMS);
-    let names = [scope.assign(first), scope.assign(second)].concat();
+    let names = [assign(&mut scope, first), assign(&mut scope, second)].concat();
     for (problem, rust) in problems.iter_mut().zip(names) {
         problem.rust = rust;
         fields(problem);
     }
+}
+
+fn assign(scope: &mut Scope, problems: &[Problem]) -> Vec<String> {
+    let claims: Vec<Claim> = problems.iter().map(short_claim).collect();
+    let mut names = scope.assign_spellings(&claims);
+
+    let clashing = problems.iter().zip(&mut names).filter(|(_, name)| name.is_none());
+    let (clashing, slots): (Vec<&Problem>, Vec<_>) = clashing.unzip();
+    let longer: Vec<Claim> = clashing.iter().map(|problem| long_claim(problem)).collect();
+    for ((problem, slot), name) in clashing.iter().zip(slots).zip(scope.assign_spellings(&longer)) {
+        if name.is_some() {
+            // Code that uses the short name must stop compiling, rather than mean another problem.
+            scope.take(short_name(&problem.code));
+        }
+        *slot = name;
+    }
+    scope.number(&claims, names)
+}
+
+fn short_claim(problem: &Problem) -> Claim {
+    let code = word(&problem.code);
+    let mut members: Vec<&str> =
+        problem.members.iter().map(|member| member.wire.as_str()).collect();
+    members.sort_unstable();
+    let order = format!("{} {} {}", problem.code, problem.status, members.join(" "));
+    Claim::variant(code).or(format!("{}{}", pascal(code), problem.status)).ordered_by(&order)
+}
+
+/// `/problems/card/expired` wants `CardExpired`, then `ProblemsCardExpired`. A code that runs out
+/// of segments adds its status.
+fn long_claim(problem: &Problem) -> Claim {
+    let segments: Vec<&str> =
+        problem.code.split(SEPARATORS).filter(|one| !one.is_empty()).collect();
+    let ends = (0..segments.len()).rev().skip(1).filter_map(|start| segments.get(start..));
+    let whole = Claim::identifier(format!("{}{}", pascal(&segments.join(" ")), problem.status));
+    let names: Vec<String> = ends.map(|end| pascal(&end.join(" "))).collect();
+    names.iter().rev().fold(whole, |claim, name| claim.preferring(name))
+}
+
+/// Returns the name of a problem that has no rival.
+fn short_name(code: &str) -> String {
+    Scope::avoiding(&PROBLEMS).assign(&[Claim::variant(word(code))]).concat()
 }
 
 /// A warning for each problem whose name has a number, unless a published version fixes that name.
@@ -44,7 +81,7 @@ pub(in super::super) fn numbered(problems: &[Problem], published: &[Problem]) ->
 /// The warning for a problem whose name has a number that a further code can change.
 fn number_warning(problem: &Problem, all: &[Problem]) -> Option<Diagnostic> {
     let Problem { rust, code, status, .. } = problem;
-    let plain = Scope::avoiding(&PROBLEMS).assign(&[Claim::variant(word(code))]).concat();
+    let plain = short_name(code);
     let is_number = |end: &&str| end.chars().all(|one| one.is_ascii_digit() || one == '_');
     let number = rust.strip_prefix(&plain).filter(|end| !end.is_empty()).filter(is_number)?;
 
@@ -125,8 +162,7 @@ pub(in super::super) fn word(code: &str) -> &str {
     if !code.contains(':') && !code.contains('/') {
         return code;
     }
-    let last =
-        code.trim_end_matches(['/', '#', ':']).rsplit(['/', '#', ':']).next().unwrap_or_default();
+    let last = code.trim_end_matches(SEPARATORS).rsplit(SEPARATORS).next().unwrap_or_default();
     if last.is_empty() { code } else { last }
 }
 

@@ -12,4 +12,4 @@ paths:
             application/json:
               schema:
                 required: [code]
-                properties: { code: { enum: [too-late, too_late] } }
+                properties: { code: { enum: [too_late, TOO_LATE] } }

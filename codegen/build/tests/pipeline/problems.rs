@@ -100,9 +100,8 @@ fn codes_with_the_same_end_take_as_many_segments_as_they_need() {
 
 #[test]
 fn a_number_in_a_name_causes_a_warning_until_it_is_published() {
-    let two = "not-found, not_found";
+    let two = "not_found, NOT_FOUND";
     assert_eq!(numbered(&[(409, two)], None), ["NotFound2"]);
-    assert_eq!(numbered(&[(409, "/a/v-2, /a/v_2")], None), ["V2_2"]);
     assert_eq!(numbered(&[(409, "expired, Expired")], None), ["Expired409"]);
     assert!(numbered(&[(409, "expired, expired2")], None).is_empty());
     assert!(numbered(&[(409, "expired"), (410, "expired")], None).is_empty());

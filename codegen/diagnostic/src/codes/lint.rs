@@ -51,7 +51,7 @@ crate::code::codes! {
     /// over an existing name. Handlers and callers would still compile, but use the wrong code.
     ///
     /// ```yaml
-    /// code: { enum: [not-found, not_found] }
+    /// code: { enum: [not_found, NOT_FOUND] }
     /// ```
     ///
     /// These become `NotFound` and `NotFound2`. Rename one of the codes, or run

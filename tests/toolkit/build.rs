@@ -85,7 +85,7 @@ fn shared_types() {
 
 /// Backends use the types of tolerant clients.
 fn borrowed_types() {
-    let client = |build: Build| build.sides(Sides::Client).tolerant();
+    let client = |build: Build| build.sides(Sides::Client).tolerant().drop_undeclared_properties();
     let bundles = Build::new("../../contracts/provider-bundles/openapi.yaml");
     let bundles = client(bundles.name("borrowed-bundles").published(Vec::new()));
     let bundles = bundles.operation("CreateProviderBundle").operation("ListProviderBundles");

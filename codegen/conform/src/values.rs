@@ -346,7 +346,9 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
     }
 
     fn is_sent(&self, member: &Member) -> bool {
-        member.one_way != Some(OneWay::ReadOnly) && !self.hints.is_read_only(&member.origin)
+        !member.read_only
+            && member.one_way != Some(OneWay::ReadOnly)
+            && !self.hints.is_read_only(&member.origin)
     }
 
     fn property(&mut self, member: &Member, part: Part<'_>) -> Option<Literal> {

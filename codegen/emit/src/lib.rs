@@ -70,12 +70,12 @@ pub use client::example::example_call;
 pub use client::unknown_idempotent_operations;
 pub use custom_types::{refused_choices, secret_aliases, unknown_choices};
 pub use driver::emit;
-pub use extern_types::{Lender, SchemaCrate, SharedTypes, borrow_types, shared_types};
+pub use extern_types::{BorrowError, Lender, SchemaCrate, SharedTypes, borrow_types, shared_types};
 pub use inspect::page::page;
 pub use operations::errors::missing_conversions;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
-    Runtime, Sides, header,
+    Runtime, Sides, Undeclared, header,
 };
 pub use package::manifest::Manifest;
 pub use package::sdk::HANDWRITTEN_MODULE;

@@ -91,9 +91,19 @@ pub enum Enums {
     Open,
 }
 
+/// How to handle properties that the contract doesn't declare.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Undeclared {
+    #[default]
+    Dropped,
+    /// Structs keep them if their schema is used in both requests and responses.
+    KeptInRoundTrips,
+    /// Every open struct has a map of them, as if its schema asked for one.
+    KeptEverywhere,
+}
+
 /// The options of [`emit`](crate::emit). Protos and CRDs only use those up to `evolution`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent options")]
 pub struct Options {
     pub layout: Layout,
     pub sides: Sides,
@@ -109,8 +119,7 @@ pub struct Options {
     /// New clients accept responses that depart from the contract, as far as their types can hold
     /// them.
     pub is_tolerant: bool,
-    /// Open structs keep the properties that the contract doesn't declare.
-    pub keeps_undeclared: bool,
+    pub undeclared: Undeclared,
     /// The operations that clients treat as idempotent, by `operationId` or method. `*` stands for
     /// any text.
     pub idempotent: Vec<String>,

@@ -98,6 +98,11 @@ impl Definition {
     pub fn members(&self) -> &[Member] {
         if let Shape::Object(object) = &self.shape { &object.members } else { &[] }
     }
+
+    /// Returns true if the type for requests leaves out a `readOnly` property.
+    pub fn hides_read_only(&self) -> bool {
+        self.choices.omits_read_only && self.members().iter().any(|member| member.read_only)
+    }
 }
 
 /// The Rust type of a definition.
@@ -174,7 +179,8 @@ pub struct Member {
     pub presence: Presence,
     /// Set if the property is different in requests and responses.
     pub one_way: Option<OneWay>,
-    /// `readOnly: true`. It only affects generated code through [`one_way`](Self::one_way).
+    /// True if servers ignore the property in requests: it's `readOnly`, and no union needs it to
+    /// select a variant.
     pub read_only: bool,
     /// `deprecated: true`
     pub deprecated: bool,

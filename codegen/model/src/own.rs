@@ -25,7 +25,8 @@ pub enum Via {
     Serde,
 }
 
-/// The user's choices for a [`Definition`](crate::Definition). Lowering makes none.
+/// The choices for the Rust type of a [`Definition`](crate::Definition), which follow from the
+/// user's options.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Choices {
     /// The Rust type of an alias. The target of the alias then only checks values.
@@ -42,6 +43,13 @@ pub struct Choices {
     /// True if a tolerant client reads the object's required lists and maps as empty if they're
     /// missing.
     pub may_omit_lists: bool,
+    /// True if a server can have this type, so that requests have no fields for `readOnly`
+    /// properties. It's the only choice that lowering makes, since it affects the names of types.
+    pub omits_read_only: bool,
+    /// The properties of the other direction, which the object accepts without a field.
+    pub skipped: Vec<String>,
+    /// The field in which a client keeps undeclared properties, only to send them back.
+    pub undeclared_field: Option<String>,
 }
 
 /// A type in another generated crate.
@@ -56,4 +64,6 @@ pub struct Import {
     /// True if the crate is that of another contract, and not of a file of schemas. It has no
     /// fingerprints, so the generator has compared the types itself.
     pub is_borrowed: bool,
+    /// True if the struct has an [`undeclared_field`](Choices::undeclared_field) in that crate.
+    pub keeps_undeclared: bool,
 }

@@ -2,7 +2,7 @@
 //! in one direction.
 
 use crate::references::with_holders;
-use crate::{Direction, Object, Shape, TypeId, Types};
+use crate::{Direction, TypeId, Types};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Types {
@@ -36,9 +36,9 @@ impl Types {
     fn differing(&self) -> BTreeSet<TypeId> {
         let both = Direction { request: true, response: true };
         let shared = || self.iter().filter(|(_, definition)| definition.direction == both);
-        let differs = |object: &Object| object.members.iter().any(|one| one.one_way.is_some());
-        let direct =
-            shared().filter(|(_, one)| matches!(&one.shape, Shape::Object(own) if differs(own)));
+        let direct = shared().filter(|(_, one)| {
+            one.hides_read_only() || one.members().iter().any(|member| member.one_way.is_some())
+        });
         with_holders(direct.map(|(id, _)| id).collect(), shared())
     }
 }

@@ -151,7 +151,9 @@ impl fmt::Debug for Bound {
 /// A number with its limits.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Number {
-    /// `format: float`: the Rust type is `f32` instead of `f64`.
+    /// `format: float`
+    pub is_float: bool,
+    /// True if such a number is read as an `f32`, which would change most decimal fractions.
     pub single: bool,
     pub minimum: Option<Bound>,
     pub maximum: Option<Bound>,

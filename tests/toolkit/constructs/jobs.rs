@@ -38,7 +38,7 @@ impl Jobs for Office {
     }
 
     async fn add_user(&self, _: Call, request: AddUserRequest) -> AddUserResult {
-        let UserRequest { id: _, name, password, manager } = request.body;
+        let UserRequest { name, password, manager } = request.body;
         assert_eq!(password, "secret");
         assert_eq!(manager.unwrap().password, "nested");
         Ok(User { id: 1, name, manager: None })

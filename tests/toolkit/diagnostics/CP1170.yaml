@@ -12,4 +12,4 @@ components:
       type: object
       properties: { by: { enum: [cash, bank] } }
       if: { properties: { by: { const: bank } } }
-      then: { required: [iban], properties: { iban: { type: string } } }
+      then: { patternProperties: { '^x-': { type: string } } }

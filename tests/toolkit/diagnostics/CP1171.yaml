@@ -11,4 +11,4 @@ components:
     Things:
       type: object
       properties:
-        password: { anyOf: [{ type: string, writeOnly: true }, { type: 'null' }] }
+        password: { anyOf: [{ type: string, writeOnly: true }, { type: integer }] }

@@ -493,7 +493,10 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "optional property read-only",
         edits: &[("maxLength: 80", "maxLength: 80, readOnly: true")],
-        server: &[Listed("`Stock.note` is now read-only; check that handlers no longer store it")],
+        server: &[
+            Listed("`Stock.note` is now read-only; check that handlers no longer store it"),
+            Code("E0026", "note", "fn set_stock"),
+        ],
         client: &[Listed("`Stock.note` is now read-only")],
     },
     Row {

@@ -79,7 +79,6 @@ components:
       allOf: [{ $ref: '#/components/schemas/Entity' }]
       required: ['@odata.type']
       properties:
-        port: { type: string, format: int-or-string }
         owner: { $ref: '#/components/schemas/Unwritten' }
         empty: { properties: { a: { writeOnly: true }, b: { writeOnly: true } } }
         screens:

@@ -26,10 +26,9 @@ responses:
 parameters:
   Grid: { name: grid, in: query, schema: { type: array, items: { $ref: '#/definitions/Kiln' } } }
 definitions:
-  IntOrString: { type: string, format: int-or-string }
   Move: { properties: { shelf: {} }, required: [shelve], additionalProperties: false }
   Tree: { properties: { parent: { allOf: [{ $ref: '#/definitions/Tree' }], minProperties: 1 } } }
   Owner: { $ref: '#/definitions/Unwritten' }
   Kiln:
     required: ['@odata.type']
-    properties: { '@odata.type': { type: string }, port: { $ref: '#/definitions/IntOrString' } }
+    properties: { '@odata.type': { type: string } }

@@ -4,7 +4,6 @@ info: { title: Repairs, version: 1.0.0 }
 actions:
   - { target: "$.paths['/messages'].post", update: { responses: { 2XX: { description: Unknown., content: { '*/*': {} } } } } }
   - { target: "$.paths['/port'].delete", update: { responses: { 2XX: { description: Unknown., content: { '*/*': {} } } } } }
-  - { target: "$.components.schemas.IntOrString", update: { type: [integer, string] } }
   - { target: "$..required[?@ == '@odata.type']", remove: true }
   - { target: "$..properties[?@.contentEncoding == 'binary']", update: { format: binary } }
   - { target: "$.paths['/messages'].post.requestBody.content['multipart/form-data'].schema", update: { properties: { "url": {"type":"string"} } } }

@@ -79,8 +79,7 @@ pub struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) words: Paths,
     pub(crate) keep_repeated_ids: Option<String>,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) keep_undeclared_properties: bool,
+    pub(crate) keep_undeclared_properties: Option<bool>,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,

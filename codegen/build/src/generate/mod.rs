@@ -22,7 +22,7 @@ use counterpart_proto::openapi::Forms;
 use crate::count;
 use crate::product::Stage;
 use crate::read::{Language, Model, Reading};
-use crate::settings::{Settings, UsageError, undeclared_properties};
+use crate::settings::{Settings, UsageError};
 use crate::versions::history::History;
 use crate::write::reserved_names;
 
@@ -94,7 +94,6 @@ pub(crate) fn generate(
         output.details.root_attributes.add_to_package(&package.name, &mut output.files);
         output.details.runtime_source = Some(package.runtime.clone());
     }
-    output.details.notes.extend(undeclared_properties::note_on_closed_schemas(settings, reading));
     manifest::complete(settings, reading, &mut output)?;
     Ok(output)
 }

@@ -113,6 +113,7 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
         has_no_client: settings.sides == Sides::Server,
         is_tolerant_client: settings.is_tolerant && settings.sides == Sides::Client,
         reconciles_properties: settings.reconciles_properties,
+        keeps_undeclared: settings.keeps_all_undeclared(),
         omits_webhooks: is_for_progenitor,
         is_for_progenitor,
         ..Options::default()

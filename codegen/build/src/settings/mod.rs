@@ -60,7 +60,7 @@ pub(crate) struct Settings {
     pub(crate) borrowers: Vec<PathBuf>,
     /// The root of the workspace, if this run regenerates all of its crates.
     pub(crate) regenerated_workspace: Option<PathBuf>,
-    pub(crate) keeps_undeclared: bool,
+    pub(crate) keeps_undeclared: Option<bool>,
     pub(crate) only_types: bool,
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
@@ -182,7 +182,7 @@ impl Settings {
             is_schema_crate: self.only_types,
             is_sdk: self.is_sdk,
             is_tolerant: self.is_tolerant,
-            keeps_undeclared: self.keeps_undeclared,
+            undeclared: self.undeclared(),
             idempotent: self.idempotent.clone(),
             schema_types: self.own.schema_types(),
             derives: self.own.derives.clone(),

@@ -5,6 +5,7 @@ mod for_clients;
 mod inline_parents;
 mod long_chains;
 mod new_errors;
+mod one_way;
 mod problems;
 mod prost;
 mod publish;

@@ -1,17 +1,11 @@
 //! Notes for a new HTTP client: about data that it would lose without any error, and about names
 //! that are only cheap to change at the start.
 
-use std::collections::BTreeSet;
-
 use counterpart_build::Generation;
 use counterpart_build::config::{self, Side};
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
-use counterpart_model::references::in_shape;
-use counterpart_model::{
-    Additional, Content, Contract, Media, Method, Operation, ParameterStyle, Place, Shape, Type,
-    TypeId, Types,
-};
+use counterpart_model::{Contract, Operation, ParameterStyle, Place, Type};
 
 use crate::target::Target;
 
@@ -29,18 +23,6 @@ pub(super) fn print(target: &Target, generation: &Generation) {
              help: to keep the IDs for the operations under one path, add `keep-repeated-ids = \
              \"/\"` (or a prefix such as `\"/api/v1\"`) at the top of `{}`, and run `counterpart \
              generate`; adding it later renames methods",
-            target.folder.join(config::FILE).display()
-        );
-    }
-    if side == Some(Side::Client)
-        && let Some(operation) = lossy_round_trip(contract)
-    {
-        eprintln!(
-            "note: if you fetch an object and send it back with `{}`, any properties that the \
-             document doesn't declare are erased\n  \
-             help: to keep them, add `keep-undeclared-properties = true` at the top of `{}`, and \
-             run `counterpart generate`",
-            escape(&operation.names.wire),
             target.folder.join(config::FILE).display()
         );
     }
@@ -79,47 +61,6 @@ fn has_comma_list(operation: &Operation) -> bool {
         parameter.place == Place::Query
             && parameter.style == ParameterStyle::Form { explode: false }
     })
-}
-
-/// Finds a `PUT` that takes a type which a `GET` returns, and which drops undeclared properties.
-fn lossy_round_trip(contract: &Contract) -> Option<&Operation> {
-    let types = &contract.types;
-    let with_method = |method| contract.operations.iter().filter(move |one| one.method == method);
-    let responses = with_method(Method::Get).flat_map(|operation| &operation.responses);
-    let bodies = responses.flat_map(|response| &response.media);
-    let fetched: BTreeSet<TypeId> = bodies.filter_map(|media| json_type(media, types)).collect();
-
-    with_method(Method::Put).find(|operation| {
-        let bodies = operation.body.iter().flat_map(|body| &body.media);
-        let mut sent = bodies.filter_map(|media| json_type(media, types));
-        sent.any(|id| fetched.contains(&id) && drops_properties(id, types))
-    })
-}
-
-/// The definition of a JSON body, or of its items.
-fn json_type(media: &Media, types: &Types) -> Option<TypeId> {
-    let Content::Json(ty) = &media.content else { return None };
-    let ty = match types.behind(ty) {
-        Type::Array(array) => types.behind(&array.items),
-        other => other,
-    };
-    let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
-    Some(*id)
-}
-
-fn drops_properties(root: TypeId, types: &Types) -> bool {
-    let mut waiting = vec![root];
-    let mut seen = BTreeSet::new();
-    while let Some(id) = waiting.pop() {
-        let shape = &types.get(id).shape;
-        if matches!(shape, Shape::Object(object) if object.additional == Additional::Ignored) {
-            return true;
-        }
-        if seen.insert(id) {
-            in_shape(&mut shape.clone(), &mut |part| waiting.push(*part));
-        }
-    }
-    false
 }
 
 fn drops_cookies(operation: &Operation, contract: &Contract) -> bool {

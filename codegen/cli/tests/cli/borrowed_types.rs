@@ -14,6 +14,7 @@ const SCHEMAS: &str = "
     Name: { type: string, maxLength: 5 }
     Pet: { type: object, properties: { name: { $ref: '#/components/schemas/Name' }, age: { type: number, format: years } } }
     Login: { type: object, properties: { user: { type: string }, password: { type: string, writeOnly: true } } }
+    Account: { type: object, properties: { user: { type: string }, admin: { type: boolean, readOnly: true } } }
     Note: { type: object, properties: { text: { type: [string, 'null'] } } }
     Loose: { type: object, properties: { any: { type: object } } }
     Page: { type: object, required: [items], properties: { items: { type: array, items: { $ref: '#/components/schemas/Pet' } }, next: { type: string } } }
@@ -22,6 +23,7 @@ const SCHEMAS: &str = "
     Bar: { type: object, required: [kind], properties: { kind: { type: string } } }
 ";
 const CLIENT: &str = "only = 'client'\ntolerant = true";
+const DROP: &str = "keep-undeclared-properties = false";
 const BORROWING: &str =
     "extern-schemas.'../upstream.yaml' = '::upstream'\ndependencies.upstream.path = '../upstream'";
 
@@ -64,7 +66,7 @@ fn workspace(name: &str, theirs: &[&str], ours: &[&str]) -> PathBuf {
     let upstream = format!("{}components:\n  schemas:{SCHEMAS}", document(theirs, ""));
     write_if_changed(&root.join("upstream.yaml"), &upstream);
     write_if_changed(&root.join("api.yaml"), &document(ours, "upstream.yaml"));
-    write_options(&root, "upstream", CLIENT);
+    write_options(&root, "upstream", &format!("{CLIENT}\n{DROP}"));
     write_options(&root, "api", BORROWING);
     root
 }
@@ -86,12 +88,14 @@ fn imports(root: &Path) -> Vec<String> {
 #[test]
 fn a_type_is_only_borrowed_if_it_fits_its_use() {
     type Names<'n> = &'n [&'n str];
-    let cases: [(Names<'_>, Names<'_>, Names<'_>, &str); 12] = [
+    let cases: [(Names<'_>, Names<'_>, Names<'_>, &str); 13] = [
         (&["returns Pet"], &["takes Pet", "returns Pet"], &["Name", "Pet"], ""),
         // A request type would send the password back, and a response type would drop it.
         (&["takes Login"], &["returns Login"], &[], "Login"),
         (&["returns Login"], &["takes Login"], &[], "Login"),
         (&["takes Login", "returns Login"], &["takes Login"], &["LoginRequest as Login"], ""),
+        // A client's request type would let callers set `admin`.
+        (&["takes Account"], &["takes Account", "returns Account"], &["Account"], "AccountRequest"),
         // The client reads `null` as absent, and accepts any value for a bare object.
         (&["returns Note"], &["takes Note"], &[], "Note"),
         (&["returns Loose"], &["takes Loose"], &[], "Loose"),
@@ -154,6 +158,30 @@ fn crates_that_do_not_match_are_refused() {
 
         let printed = generate(&root, 2);
         assert!(printed.contains(expected), "{theirs}, {ours}\n{printed}");
+    }
+}
+
+#[test]
+fn a_server_only_borrows_types_without_undeclared_properties() {
+    let theirs = ["takes Pet", "returns Pet", "returns Note", "returns Page"];
+    for (ours, options, code) in [
+        ("returns Note", "", 0),
+        ("returns Pet", "only = 'client'", 0),
+        ("returns Pet", "", 2),
+        ("takes Pet", "only = 'server'", 2),
+        ("returns Page", "", 2),
+    ] {
+        let root = workspace("borrowed-undeclared", &theirs, &[ours]);
+        write_options(&root, "upstream", CLIENT);
+        write_options(&root, "api", &format!("{options}\n{BORROWING}"));
+        let printed = generate(&root, code);
+        let is_refused =
+            printed.contains("cannot use `Pet` from `::upstream`") && printed.contains(DROP);
+        assert_eq!(is_refused, code == 2, "{ours}, {options}\n{printed}");
+
+        write_options(&root, "upstream", &format!("{CLIENT}\n{DROP}"));
+        generate(&root, 0);
+        assert!(!imports(&root).is_empty(), "{ours}, {options}");
     }
 }
 

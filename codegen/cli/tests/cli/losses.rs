@@ -123,7 +123,6 @@ fn only_what_costs_something_is_a_loss() {
     let get = |medium: &str| format!("get: {{ {} }}", returning(medium));
     let json = body("application/json: {}");
     let user = "schema: { properties: { id: {}, pin: { writeOnly: true } } }";
-    let either = "{ type: string, format: int-or-string }";
     let property =
         |schema: &str| get(&format!("{{ schema: {{ properties: {{ a: {schema} }} }} }}"));
     let extended = |name: &str| {
@@ -155,8 +154,6 @@ fn only_what_costs_something_is_a_loss() {
         (format!("get: {{ {json} }}, post: {{ {json} }}"), ""),
         (format!("get: {{ {} }}", body("application/json: { schema: { properties: {} } }")), ""),
         (get("{ schema: { type: string, enum: [a, 4] } }"), ""),
-        (get(&format!("{{ schema: {either} }}")), "types that reject real values: `GET /a`"),
-        (get(&format!("{{ schema: {{ oneOf: [{either}, {{ type: integer }}] }} }}")), ""),
         (post("application/json: { schema: { required: ['@odata.type'] } }"), ""),
         (get(&format!("{{ {user}, example: {{ id: 1 }} }}")), ""),
         (

@@ -1,5 +1,5 @@
-//! The `keep-undeclared-properties` key, and what `init` tells the author of a client about lost
-//! data.
+//! The structs that keep undeclared properties, and what `init` tells the author of a client about
+//! lost data.
 
 use std::fs;
 use std::path::PathBuf;
@@ -39,34 +39,47 @@ fn project(name: &str, document: &str) -> PathBuf {
 }
 
 #[test]
-fn init_suggests_the_key_without_setting_it() {
-    let root = project("undeclared-advice", DOCUMENT);
-    let printed = run(&root, "init openapi.yaml --only client --output api", 0);
-    assert!(printed.contains("`PutVault`") && printed.contains(KEY), "{printed}");
+fn a_client_keeps_undeclared_properties_of_what_it_can_send_back() {
+    let closed = DOCUMENT.replace("type: object,", "type: object, additionalProperties: false,");
+    let split = DOCUMENT.replace("type: integer", "type: integer, writeOnly: true");
+    let unsent = DOCUMENT.replace("requestBody:", "x-body:");
+    let client = "only = 'client'";
+    for (document, options, expected) in [
+        (DOCUMENT, client.to_owned(), [1, 0]),
+        (DOCUMENT, format!("{client}\nkeep-undeclared-properties = false"), [0, 0]),
+        (DOCUMENT, format!("{client}\n{KEY}"), [0, 1]),
+        (DOCUMENT, String::new(), [0, 0]),
+        (DOCUMENT, "only = 'server'".to_owned(), [0, 0]),
+        (DOCUMENT, "only = 'types'".to_owned(), [0, 0]),
+        (&closed, client.to_owned(), [1, 0]),
+        (&closed, format!("{client}\n{KEY}"), [1, 0]),
+        (&split, client.to_owned(), [2, 0]),
+        (&unsent, client.to_owned(), [0, 0]),
+    ] {
+        let api = project("undeclared-fields", document).join("api");
+        let text = format!("document = '../openapi.yaml'\n{options}");
+        write_if_changed(&api.join("counterpart.toml"), &text);
+        run(&api, "generate", 0);
 
-    let read = |file: &str| fs::read_to_string(root.join("api").join(file)).unwrap();
-    let options = read("counterpart.toml");
-    assert!(!options.contains("undeclared") && !read("src/types.rs").contains("additional"));
-    write_if_changed(&root.join("api/counterpart.toml"), &format!("{KEY}\n{options}"));
-    run(&root, "generate", 0);
-    assert!(read("src/types.rs").contains("pub additional: BTreeMap<String, Json>"));
+        let types = fs::read_to_string(api.join("src/types.rs")).unwrap();
+        let fields = ["counterpart::UndeclaredProperties", "BTreeMap<String, Json>"]
+            .map(|ty| types.matches(&format!("pub additional: {ty}")).count());
+        assert_eq!(fields, expected, "{options}\n{types}");
+    }
 }
 
 #[test]
 fn init_only_gives_advice_that_applies() {
     let array = "{ type: array, items: { type: string } }";
-    let closed = "type: object, additionalProperties: false,";
     for (document, arguments, expected) in [
-        (DOCUMENT.to_owned(), " --only client", [true, true]),
-        (DOCUMENT.to_owned(), " --only server", [false, false]),
-        (DOCUMENT.to_owned(), "", [false, true]),
-        (DOCUMENT.replace("put:", "patch:"), " --only client", [false, true]),
-        (DOCUMENT.replace("type: object,", closed), " --only client", [false, true]),
-        (DOCUMENT.replace("{ type: string }", array), " --only client", [true, false]),
+        (DOCUMENT.to_owned(), " --only client", true),
+        (DOCUMENT.to_owned(), " --only server", false),
+        (DOCUMENT.to_owned(), "", true),
+        (DOCUMENT.replace("{ type: string }", array), " --only client", false),
     ] {
         let root = project("undeclared-cases", &document);
         let printed = run(&root, &format!("init openapi.yaml --output api{arguments}"), 0);
-        assert_eq!([KEY, array].map(|advice| printed.contains(advice)), expected, "{printed}");
+        assert_eq!(printed.contains(array), expected, "{printed}");
     }
 }
 
@@ -83,35 +96,5 @@ fn the_key_is_refused_outside_client_only_crates() {
         write_if_changed(&api.join("counterpart.toml"), &options);
         let printed = run(&api, "generate", 2);
         assert!(printed.contains(expected), "{options}\n{printed}");
-    }
-}
-
-#[test]
-fn a_note_gives_the_overlay_that_opens_closed_schemas() {
-    for keyword in ["additionalProperties", "unevaluatedProperties"] {
-        let closed = DOCUMENT.replace("type: object,", &format!("type: object, {keyword}: false,"));
-        let root = project("undeclared-closed", &closed);
-        let api = root.join("api");
-        let configure = |more: &str| {
-            let options = "document = '../openapi.yaml'\nonly = 'client'";
-            write_if_changed(&api.join("counterpart.toml"), &format!("{options}\n{KEY}\n{more}"));
-        };
-        configure("");
-        assert!(!run(&api, "generate", 0).contains("no effect"));
-
-        configure("tolerant = true");
-        assert!(run(&api, "check --fail-on-warnings", 0).contains("the closed schema `Vault`"));
-        let printed = run(&api, "generate", 0);
-        let action =
-            printed.split("overlay action: `").nth(1).and_then(|rest| rest.split('`').next());
-        let overlay = format!("overlay: 1.1.0\nactions: [{}]", action.unwrap_or_default());
-        write_if_changed(&root.join("open.yaml"), &overlay);
-
-        configure("tolerant = true\noverlay = '../open.yaml'");
-        assert!(!run(&api, "generate", 0).contains("no effect"));
-        assert!(
-            fs::read_to_string(api.join("src/types.rs"))
-                .is_ok_and(|text| text.contains("pub additional"))
-        );
     }
 }

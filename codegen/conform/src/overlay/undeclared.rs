@@ -93,7 +93,7 @@ pub(super) fn declare(repair: &Repair<'_, '_>, names: &BTreeSet<String>, actions
     let Repair { source, usage, schema, difference } = *repair;
     // A fetched object would carry them into requests, and the server may refuse those.
     if usage.in_requests.contains(&schema) {
-        let reason = "requests use it too; to keep them, set `keep-undeclared-properties`";
+        let reason = "requests use it too, and a client keeps them in `additional`";
         return repair.omit(reason, actions);
     }
     let heirs = flatten(source, &children(source, schema), None);

@@ -218,7 +218,7 @@ fn integer(schema: &Schema) -> Option<Type> {
 
 fn float(schema: &Schema) -> Type {
     Type::Number(Number {
-        single: checked_format(schema) == Some(ValueFormat::Float),
+        is_float: checked_format(schema) == Some(ValueFormat::Float),
         minimum: bound(schema, Keyword::Minimum),
         maximum: bound(schema, Keyword::Maximum),
         multiple_of: number(schema, Keyword::MultipleOf).map(Literal::to_json),

@@ -92,7 +92,8 @@ crate::code::codes! {
     ///   `json-pointer`, `relative-json-pointer`, `regex`, `byte`, `base64`, `password`, `binary`
     /// - for integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`,
     ///   `uint`
-    /// - for numbers: `float`, `double`
+    /// - for numbers: `float`, `double`, `int64`, `uint64`
+    /// - for both strings and integers: `int-or-string`
     ///
     /// Numbers with a format such as `decimal` are exact, and other numbers are rounded to `f64`.
     /// To keep every digit, or to validate any other format, map the format to a Rust type in
@@ -629,64 +630,52 @@ crate::code::codes! {
     /// guesses them.
     UNMAPPED_VARIANTS = "CP1169" "a discriminator's values are assumed";
 
-    /// A type's fields come from `properties` and `required`, including through `$ref`, `allOf` and
-    /// union variants. Keywords such as `then`, `else`, `dependentSchemas` and `contains` are only
-    /// used for validation. A property that's only declared there gets no field, so it's dropped
-    /// when received and can't be sent.
+    /// A property that's only declared by a keyword such as `then`, `dependentSchemas` or
+    /// `contains` usually gets an optional `Json` field. It gets none, and is dropped, in these
+    /// cases:
+    ///
+    /// - The object has `additionalProperties: false`.
+    /// - The property has no fixed name, as in `patternProperties`.
+    /// - Only a part of its value is `readOnly` or `writeOnly`.
+    /// - It's a part of a multipart body, or a property of an error.
     ///
     /// ```yaml
     /// properties: { by: { enum: [cash, bank] } }
-    /// if: { properties: { by: { const: bank } } }
-    /// then: { required: [iban], properties: { iban: { type: string } } }
+    /// additionalProperties: false
+    /// dependentRequired: { by: [iban] }
     /// ```
     ///
-    /// Also list the property in the object's own `properties`. The condition is still checked.
+    /// Also list the property in the object's own `properties`:
     ///
     /// ```yaml
     /// properties: { by: { enum: [cash, bank] }, iban: { type: string } }
     /// ```
     ///
-    /// The suggested overlay declares the property as `{}`, which allows the same values as before
-    /// and generates a `Json` field. Replace `{}` with a schema to get a more precise type. For
-    /// properties without fixed names, such as `patternProperties`, set `additionalProperties`. If
-    /// the schema has `unevaluatedProperties` or `additionalProperties: false`, either change
-    /// exempts the properties from that keyword.
-    ///
-    /// Similarly, a multipart body has no fields for parts that are only declared in union
-    /// variants. In that case, the overlay lists each part with its declared schema.
+    /// The suggested overlay declares the property as `{}`, which generates a `Json` field. Replace
+    /// `{}` with the property's schema to get a precise type that follows `readOnly` and
+    /// `writeOnly`. For properties without fixed names, set `additionalProperties`.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
-    /// `readOnly` and `writeOnly` only work on a property's own schema, including through `$ref`
-    /// and `allOf`. They're ignored in conditions, and when set directly on a union variant or an
-    /// `items` schema. As a result, a `writeOnly` property appears in responses, where a handler
-    /// could leak a secret, and a required `readOnly` property must be sent in requests.
+    /// `readOnly` and `writeOnly` must apply to a whole property. They have no effect in a
+    /// condition, or on only some of a union's variants or a tuple's items. A caller could then set
+    /// the value, or a response could leak it, so this is an error in crates with a server.
     ///
     /// ```yaml
     /// password:
-    ///   anyOf: [{ type: string, writeOnly: true }, { type: 'null' }]
+    ///   anyOf: [{ type: string, writeOnly: true }, { type: integer }]
     /// ```
     ///
-    /// pydantic generates this for `Optional[SecretStr]`. Add the keyword to the outermost schema:
+    /// Remove the keyword, or add it to the outermost schema:
     ///
     /// ```yaml
     /// password:
-    ///   anyOf: [{ type: string }, { type: 'null' }]
+    ///   anyOf: [{ type: string }, { type: integer }]
     ///   writeOnly: true
     /// ```
     ///
-    /// If a property has both keywords, neither takes effect. Remove the wrong one.
+    /// If a property has both keywords, remove the wrong one.
     UNHELD_DIRECTION = "CP1171" "`readOnly` or `writeOnly` has no effect";
-    /// Kubernetes uses a string format to describe values that can be either integers or strings.
-    /// The generated type is `String`, so `"targetPort": 6443` can't be received or sent.
-    ///
-    /// ```yaml
-    /// IntOrString: { type: string, format: int-or-string }
-    /// ```
-    ///
-    /// Allow both types to get an enum (in OpenAPI 3.0, use `anyOf`):
-    ///
-    /// ```yaml
-    /// IntOrString: { type: [integer, string] }
-    /// ```
+    /// This code is retired, because `format: int-or-string` generates an enum of both types. You
+    /// can remove it from `accept`.
     INT_OR_STRING = "CP1172" "`int-or-string` is only a string";
     /// OData services such as Microsoft Graph only send `@odata.type` when a value's type differs
     /// from its declared type. If the document requires the property, ordinary responses fail to

@@ -41,6 +41,7 @@ pub const STAGES: &[Stage] = &[
 /// Codes that are never reported, but remain valid in `accept` and `counterpart explain`.
 pub const RETIRED: &[&Code] = &[
     lower::UNMERGED,
+    lower::INT_OR_STRING,
     operation::REDIRECT_CONTENT,
     lint::LOSSY_UNION,
     lint::UNCHECKED_SCOPES,

@@ -7,7 +7,8 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, codes};
 /// The kind of object that contains a reference. It determines which other properties are allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Position {
-    /// A schema. OpenAPI 3.1 allows all keywords next to `$ref`, OpenAPI 3.0 none.
+    /// A schema. OpenAPI 3.1 allows all keywords next to `$ref`, OpenAPI 3.0 none. Lowering
+    /// applies `readOnly` and `writeOnly` anyway.
     Schema,
     /// A path item, which allows other properties.
     PathItem,
@@ -39,7 +40,7 @@ pub(super) fn report(
         return;
     }
     let ignored: Vec<Member<'_>> =
-        node.members().filter(|member| is_ignored(member.name)).collect();
+        node.members().filter(|member| is_ignored(member.name, position)).collect();
     if ignored.is_empty() {
         return;
     }
@@ -74,9 +75,10 @@ pub(super) fn report(
 }
 
 /// Descriptions are always used, and extensions can have a meaning for other tools.
-fn is_ignored(name: &str) -> bool {
+fn is_ignored(name: &str, position: Position) -> bool {
     match name {
         "$ref" | "summary" | "description" => false,
+        "readOnly" | "writeOnly" => position != Position::Schema,
         "x-counterpart" => true,
         other => !other.starts_with("x-"),
     }

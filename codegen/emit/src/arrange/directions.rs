@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use counterpart_diagnostic::SourceId;
 use counterpart_model::references::{in_definition, in_media, in_type};
 use counterpart_model::{
-    Additional, Assertion, Contract, Definition, Direction, Member, OneWay, Presence, Shape,
-    TypeId, Types,
+    Additional, Contract, Definition, Direction, Member, OneWay, Presence, Shape, TypeId, Types,
 };
 
 const REQUEST: Direction = Direction { request: true, response: false };
 const RESPONSE: Direction = Direction { request: false, response: true };
 
 /// Gives requests a type of their own where a property is only sent or only required in one
-/// direction. Returns whether there is one.
+/// direction. Returns whether some types may have become unused.
 pub(super) fn split(contract: &mut Contract) -> bool {
     let requests = add_request_types(&mut contract.types);
     let mut use_requests = |id: &mut TypeId| *id = requests.get(id).copied().unwrap_or(*id);
@@ -27,14 +27,21 @@ pub(super) fn split(contract: &mut Contract) -> bool {
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
     }
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
+    let mut has_unused = !requests.is_empty();
     for id in ids {
         let definition = contract.types.get_mut(id);
         if definition.direction == REQUEST {
+            has_unused |= definition.hides_read_only();
             in_definition(definition, &mut use_requests);
         }
         fit(definition);
     }
-    !requests.is_empty()
+    has_unused
+}
+
+/// Identifies a definition's schema, which is the same for its request and response types.
+pub(super) fn schema_of(definition: &Definition) -> (SourceId, String) {
+    (definition.origin.span.source, definition.origin.pointer.clone())
 }
 
 /// Adds a copy of each such definition for requests. The original is left to responses.
@@ -50,35 +57,34 @@ fn add_request_types(types: &mut Types) -> BTreeMap<TypeId, TypeId> {
     requests
 }
 
-/// Removes properties that are not sent in the only direction of a type, and makes others optional
-/// that are not required in it.
+/// Removes the properties that aren't sent in the only direction of a type, and requires those that
+/// are required in it.
 fn fit(definition: &mut Definition) {
-    let Shape::Object(object) = &mut definition.shape else { return };
-    if definition.direction == REQUEST {
-        let written =
-            |member: &&mut Member| member.one_way == Some(OneWay::WriteOnly { required: true });
-        object
-            .members
-            .iter_mut()
-            .filter(written)
-            .for_each(|member| member.presence = Presence::Required);
-    }
-    if definition.direction != RESPONSE {
+    let Definition { shape: Shape::Object(object), direction, choices, .. } = definition else {
         return;
+    };
+    let required = match *direction {
+        REQUEST => OneWay::WriteOnly { required: true },
+        RESPONSE => OneWay::ReadOnly,
+        _ => return,
+    };
+    for member in object.members.iter_mut().filter(|member| member.one_way == Some(required)) {
+        member.presence = Presence::Required;
     }
-    let read = |member: &&mut Member| member.one_way == Some(OneWay::ReadOnly);
-    object.members.iter_mut().filter(read).for_each(|member| member.presence = Presence::Required);
-    let is_unsent = |member: &mut Member| matches!(member.one_way, Some(OneWay::WriteOnly { .. }));
-    let declared: Vec<String> =
-        object.members.iter().map(|member| member.name.wire.clone()).collect();
-    let unsent = object.members.extract_if(.., is_unsent).count();
-    if unsent > 0 && object.additional == Additional::Closed && object.patterns.is_empty() {
-        // A server may send the property nevertheless, and clients ignore it.
-        object.additional = Additional::Ignored;
-        let declared = declared.into_iter().chain(object.pins.iter().map(|pin| pin.wire.clone()));
-        let named = declared.map(|name| (name, Vec::new())).collect();
-        let rule =
-            Assertion::Members { named, patterns: Vec::new(), additional: vec![Assertion::Never] };
-        definition.assertions.push(rule);
+
+    let is_unsent = |member: &mut Member| {
+        if direction.request {
+            choices.omits_read_only && member.read_only
+        } else {
+            matches!(member.one_way, Some(OneWay::WriteOnly { .. }))
+        }
+    };
+    let unsent: Vec<String> =
+        object.members.extract_if(.., is_unsent).map(|member| member.name.wire).collect();
+
+    // The other side may send such a property anyway. That's no violation, and a server's map
+    // mustn't hold it. To a client, it's like any undeclared property.
+    if choices.omits_read_only || object.additional == Additional::Closed {
+        choices.skipped = unsent;
     }
 }

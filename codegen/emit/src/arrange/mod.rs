@@ -3,8 +3,8 @@
 //! A contract describes JSON, where one schema can serve requests and responses, and the
 //! discriminator of a union is an ordinary property. In Rust this would allow mistakes:
 //!
-//! - A type for both directions could send a password back, or lack one in a request.
-//!   [`directions`] makes two types.
+//! - A type for both directions could send a password back, or let a caller set a `readOnly`
+//!   property. [`directions`] makes two types.
 //! - The discriminator could contradict the variant of the enum. [`discriminators`] removes the
 //!   field.
 //!
@@ -35,16 +35,15 @@ use counterpart_model::Contract;
 
 use crate::custom_types;
 use crate::extern_types::shared;
-use crate::options::{Options, Sides};
+use crate::options::{Options, Sides, Undeclared};
 
 /// Returns the contract with the types that its generated code has.
 #[doc(hidden)]
 pub fn arranged(contract: &Contract, options: &Options) -> Contract {
     let shared = shared::with_shared(contract, options);
     let mut chosen = custom_types::with_choices(&shared, options);
-    if options.keeps_undeclared {
-        // This comes first, because the arrangement opens closed types that lose a property.
-        undeclared::keep(chosen.to_mut());
+    if options.undeclared == Undeclared::KeptEverywhere {
+        undeclared::open_all(&mut chosen.to_mut().types);
     }
 
     let mut contract = arrange_for(&chosen, options.sides);
@@ -54,7 +53,12 @@ pub fn arranged(contract: &Contract, options: &Options) -> Contract {
     if options.is_tolerant {
         omitted_lists::allow(&mut contract.types);
     }
-    shared::with_imports(contract, &options.shared)
+
+    let mut contract = shared::with_imports(contract, &options.shared);
+    if options.undeclared != Undeclared::Dropped {
+        undeclared::add_fields(&mut contract.types, options.undeclared);
+    }
+    contract
 }
 
 /// Runs the steps that don't depend on the user's choices.

@@ -1,24 +1,56 @@
-//! Properties that a schema allows without declaring them, for clients that send fetched objects
-//! back.
+//! Properties that a schema doesn't declare, for clients that send fetched objects back.
 //!
 //! Lowering has already turned `allOf`, union variants and inline objects into definitions, and
 //! chosen the XML forms. So one pass reaches every depth, and no operation is lost.
 
-use counterpart_model::{Additional, Contract, Shape, Type, TypeId};
+use std::collections::BTreeSet;
 
+use counterpart_model::{Additional, Definition, Object, Shape, Type, TypeId, Types};
+
+use super::directions::schema_of;
+use crate::options::Undeclared;
 use crate::print::free_name::with_suffix;
 
-/// Gives every open struct a map for its undeclared properties. Other fields keep their names.
-pub(crate) fn keep(contract: &mut Contract) {
-    let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
+/// Reads every open struct as if it had `additionalProperties: true`.
+pub(super) fn open_all(types: &mut Types) {
+    let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
     for id in ids {
-        let Shape::Object(object) = &mut contract.types.get_mut(id).shape else { continue };
-        if object.additional != Additional::Ignored {
-            continue;
+        if let Shape::Object(object) = &mut types.get_mut(id).shape
+            && object.additional == Additional::Ignored
+        {
+            object.additional = Additional::Kept { field: free_field(object), values: Type::Json };
         }
-
-        let is_taken = |name: &str| object.members.iter().any(|member| member.name.rust == name);
-        let field = with_suffix("additional", "_properties", is_taken);
-        object.additional = Additional::Kept { field, values: Type::Json };
     }
+}
+
+/// Gives a field for undeclared properties to the structs that need one and have no map. Types from
+/// other crates stay as they are.
+pub(super) fn add_fields(types: &mut Types, scope: Undeclared) {
+    let schemas = |is_used: fn(&Definition) -> bool| -> BTreeSet<_> {
+        types.iter().map(|(_, one)| one).filter(|one| is_used(one)).map(schema_of).collect()
+    };
+    let sent = schemas(|one| one.direction.request);
+    let received = schemas(|one| one.direction.response);
+
+    let field = |(id, definition): (TypeId, &Definition)| {
+        let Shape::Object(object) = &definition.shape else { return None };
+        let schema = schema_of(definition);
+        let is_needed = match scope {
+            Undeclared::Dropped => false,
+            Undeclared::KeptInRoundTrips => sent.contains(&schema) && received.contains(&schema),
+            Undeclared::KeptEverywhere => received.contains(&schema),
+        };
+        let has_map = matches!(object.additional, Additional::Kept { .. });
+        let is_local = definition.choices.import.is_none();
+        (is_needed && !has_map && is_local).then(|| (id, free_field(object)))
+    };
+    for (id, field) in types.iter().filter_map(field).collect::<Vec<_>>() {
+        types.get_mut(id).choices.undeclared_field = Some(field);
+    }
+}
+
+/// Names the new field. The others keep their names.
+fn free_field(object: &Object) -> String {
+    let is_taken = |name: &str| object.members.iter().any(|member| member.name.rust == name);
+    with_suffix("additional", "_properties", is_taken)
 }

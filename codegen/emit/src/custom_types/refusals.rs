@@ -1,6 +1,7 @@
 //! Choices of the user for which no code can be generated.
 
 use counterpart_diagnostic::nearest_name;
+use counterpart_model::references::with_holders;
 use counterpart_model::{
     Aggregate, Content, Contract, GateId, Name, Node, Operation, OwnType, Shape, Type, TypeId,
     Types, UnionVariant,
@@ -82,6 +83,12 @@ fn irreplaceable(types: &Types, id: TypeId) -> Option<String> {
             "with `readOnly` or `writeOnly`, it has different types in requests and responses"
                 .to_owned(),
         );
+    }
+    // A custom type is converted from the JSON that the caller sent.
+    let requests = || types.iter().filter(|(_, one)| one.direction.request);
+    let hiding = requests().filter(|(_, one)| one.hides_read_only()).map(|(id, _)| id);
+    if with_holders(hiding.collect(), requests()).contains(&id) {
+        return Some("it would let callers set its `readOnly` properties".to_owned());
     }
     let is_it = |variant: &UnionVariant| aliases(types, &variant.ty).any(|found| found == id);
     let is_parent =

@@ -64,6 +64,7 @@ pub fn shared_types(
                     name: other.name.rust.clone(),
                     fingerprint,
                     is_borrowed: false,
+                    keeps_undeclared: false,
                 };
                 imports.entry(own.name.rust.clone()).or_insert(import);
             }

@@ -9,6 +9,6 @@ mod comparison;
 mod imports;
 pub(crate) mod shared;
 
-pub use borrowed::{Lender, borrow_types};
+pub use borrowed::{BorrowError, Lender, borrow_types};
 pub use imports::{SchemaCrate, shared_types};
 pub use shared::SharedTypes;

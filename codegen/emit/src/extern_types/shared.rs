@@ -81,6 +81,7 @@ pub(super) fn share(contract: &Contract, mut waiting: Vec<TypeId>) -> Contract {
             continue;
         }
         definition.direction = Direction { request: true, response: true };
+        definition.choices.omits_read_only = true;
         if let Shape::Object(object) = &mut definition.shape {
             // Lowering does the same for a type that operations use in both directions.
             for member in &mut object.members {
@@ -110,7 +111,7 @@ pub(crate) fn with_imports(mut contract: Contract, shared: &SharedTypes) -> Cont
 }
 
 pub(crate) fn print_import(import: &Import, local_name: &str, sheet: &mut Sheet) {
-    let Import { module, name, fingerprint, is_borrowed } = import;
+    let Import { module, name, fingerprint, is_borrowed, .. } = import;
     let renaming = if name == local_name { String::new() } else { format!(" as {local_name}") };
     let message = format!(
         "`{name}` is different in `{module}`; generate both from the same schemas, with the same \

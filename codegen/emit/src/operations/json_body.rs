@@ -51,7 +51,13 @@ fn conversion(media: &[Media], scope: &mut Scope<'_>) -> Option<(String, Vec<Str
     for one in media {
         let value = match &one.content {
             Content::Json(ty) | Content::Form { ty, .. } if ty == json => "body".to_owned(),
-            Content::Multipart(parts) => format!("{name} {{ {} }}", fields(object, parts, scope)?),
+            Content::Multipart(parts) => {
+                let rest = definition.choices.undeclared_field.iter();
+                let rest = rest
+                    .map(|field| format!("{field}: counterpart::UndeclaredProperties::default()"));
+                let all = std::iter::once(fields(object, parts, scope)?).chain(rest);
+                format!("{name} {{ {} }}", joined(all))
+            }
             _ => return None,
         };
         arms.push(format!("Self::{}(body) => {value},", one.rust));

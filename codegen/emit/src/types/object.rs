@@ -35,6 +35,10 @@ pub(crate) fn declare_object(
     if !pins.is_empty() {
         head = format!("{head}, pins({pins})");
     }
+    let skipped = joined(definition.choices.skipped.iter().map(|name| string(name)));
+    if !skipped.is_empty() {
+        head = format!("{head}, skips({skipped})");
+    }
     if object.min_members.is_some() || object.max_members.is_some() {
         let min = length_limit(object.min_members, "0");
         let max = length_limit(object.max_members, "usize::MAX");
@@ -56,6 +60,7 @@ pub(crate) fn declare_object(
         }
     }
     entries.extend(additional_properties(object, scope));
+    entries.extend(definition.choices.undeclared_field.as_deref().map(undeclared_properties));
 
     let fields = arguments_struct(&definition.name.rust, object, scope);
     let signature = fields.is_none().then(|| building::signature(&definition.name.rust, &entries));
@@ -171,4 +176,11 @@ fn additional_properties(object: &Object, scope: &mut Scope<'_>) -> Option<Entry
     let left = format!("pub {field}: {}", Declared::hiding(values, scope).within_map(scope));
     let entry = Entry::new(Paragraphs::sentence("Any additional properties."), left, decoding);
     Some(Entry { rest: true, ..entry })
+}
+
+/// Declares the field in which a client keeps what it only sends back.
+fn undeclared_properties(field: &str) -> Entry {
+    let docs = Paragraphs::sentence("Properties that the contract doesn't declare.");
+    let left = format!("pub {field}: counterpart::UndeclaredProperties");
+    Entry { rest: true, ..Entry::new(docs, left, "undeclared".to_owned()) }
 }

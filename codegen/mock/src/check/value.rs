@@ -69,7 +69,9 @@ impl Checker<'_> {
         );
         for member in &object.members {
             let name = statics::text(&member.name.wire);
-            if let Some(found) =
+            if member.read_only {
+                members.skip(name);
+            } else if let Some(found) =
                 if is_required(member) { members.require(name) } else { members.find(name) }
             {
                 self.value(&member.ty, found);

@@ -2,7 +2,6 @@
 
 use std::collections::HashSet;
 
-use counterpart_document::resolve::Resolver;
 use counterpart_model::{
     Content, Member, Method, Operation, Place, PropertyPath, Status, Type, Types,
 };
@@ -17,7 +16,6 @@ use super::outline::{identifiers, is_same, list_in, request_type, success_type, 
 use super::proto_names;
 use super::roles::{Role, is_directly_below};
 use crate::document::Document;
-use crate::values::is_read_only;
 
 /// Stands for a parameter such as `owner` in `/repos/{owner}/{repo}`, if nothing supplies it.
 const UNKNOWN_OWNER: &str = "mock";
@@ -61,9 +59,8 @@ pub(crate) struct View {
 
 impl Kind {
     /// `uses` has the index and the role of each operation on this kind.
-    pub(super) fn new<'d>(
-        document: &'d Document,
-        resolver: &Resolver<'d>,
+    pub(super) fn new(
+        document: &Document,
         (path, leading): (ItemPath, Vec<String>),
         uses: &[(usize, Role)],
     ) -> Self {
@@ -103,7 +100,7 @@ impl Kind {
         };
         for writer in [Role::Create, Role::Replace, Role::Update].into_iter().flat_map(in_role) {
             let members = kind.request_members(types, writer);
-            let members = members.filter(|member| !is_read_only(document, resolver, member));
+            let members = members.filter(|member| !member.read_only);
             let mut names: Vec<String> = members.map(|member| member.name.wire.clone()).collect();
             names.extend(part_names(writer));
             kind.writable.extend(names);

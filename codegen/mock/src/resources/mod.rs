@@ -51,12 +51,11 @@ impl Resources {
             }
         }
 
-        let resolver = document.resolver();
         let mut kinds = HashMap::new();
         let mut roles = vec![None; contract.operations.len()];
         for (template, (path, uses)) in uses {
             let leading = found.leading(&path).to_vec();
-            let kind = Kind::new(document, &resolver, (path, leading), &uses);
+            let kind = Kind::new(document, (path, leading), &uses);
             for (index, role) in uses {
                 if kind.supports(document, index, role) {
                     roles[index] = Some((role, template.clone()));

@@ -9,7 +9,7 @@ use counterpart_values::{Side, Validator};
 use serde_json::{Map, Value};
 
 use crate::digits::{is_valid, literal};
-use crate::values::{Composer, is_read_only};
+use crate::values::Composer;
 
 /// Unions can contain themselves.
 const MAX_NESTED_UNIONS: usize = 8;
@@ -100,7 +100,7 @@ fn properties(
 fn belongs(composer: &Composer<'_, '_>, side: Side, member: &Member, value: &Value) -> bool {
     match side {
         _ if matches!(member.one_way, Some(OneWay::WriteOnly { .. })) => false,
-        Side::Request => !is_read_only(composer.document, composer.resolver, member),
+        Side::Request => !member.read_only,
         // A request may clear a property with `null` that responses then omit.
         Side::Response => !value.is_null() || is_valid(composer.validator(), &member.ty, value),
     }

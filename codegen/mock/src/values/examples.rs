@@ -2,9 +2,8 @@
 
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{MAX_CHAIN, Resolver};
-use counterpart_model::Member;
 
-use crate::document::{Document, followed, target};
+use crate::document::{followed, target};
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Example<'d> {
@@ -23,16 +22,6 @@ pub(crate) fn examples_of<'d>(resolver: &Resolver<'d>, node: Node<'d>) -> Vec<Ex
         Some(Example { name: Some(member.name), value })
     });
     single.into_iter().chain(named).collect()
-}
-
-/// Whether only a server sets a property. The model only has that for required ones.
-pub(crate) fn is_read_only<'d>(
-    document: &'d Document,
-    resolver: &Resolver<'d>,
-    member: &Member,
-) -> bool {
-    keyword(resolver, document.node(&member.origin), "readOnly").and_then(Node::as_bool)
-        == Some(true)
 }
 
 /// The examples of a schema, the nearest first.

@@ -143,6 +143,8 @@ pub struct Options {
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.
     pub reconciles_properties: bool,
+    /// True if every open struct will get a map of its undeclared properties.
+    pub keeps_undeclared: bool,
     /// True if webhooks and callbacks are reported instead of lowered.
     pub omits_webhooks: bool,
     /// True if the model is for a progenitor-style client, which reads a document literally, as

@@ -125,8 +125,9 @@ impl<'w> Reader<'_, 'w> {
             let Some(node) = self.node(&member.origin) else { continue };
             let mut details = self.keywords(node);
             let mut schemas = targets(self.resolver, node, Position::Schema).into_iter();
-            details.is_read_only =
-                schemas.any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true));
+            details.is_read_only = member.read_only
+                || schemas
+                    .any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true));
             self.keep(&member.origin, details);
         }
     }

@@ -3,7 +3,7 @@
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Additional, Content, Contract, OneWay, Shape, Type, Types};
@@ -169,6 +169,10 @@ fn held(types: &Types, ty: &Type, found: &mut BTreeMap<String, bool>) {
     }
 }
 
+fn has_untyped_list(types: &Types) -> bool {
+    types.all_members().any(|member| member.name.wire.contains("_list") && member.ty == Type::Json)
+}
+
 fn held_by_response(contract: &Contract) -> BTreeMap<String, bool> {
     let mut found = BTreeMap::new();
     held(&contract.types, contract.operations[0].page_body().unwrap().ty, &mut found);
@@ -198,23 +202,27 @@ fn each_declared_property_is_held_or_named() {
                 let is_ignored = name.starts_with('w') && !is_unsent;
                 assert_eq!(is_named("CP1171", name), is_ignored, "{name} in {document}");
             } else {
-                // The items of a list that is lost are lost with it.
+                // The items of a list that is lost are lost with it. An untyped field can hold a
+                // whole list, but never one with a secret.
                 let is_in_lost_list = diagnostics.iter().any(|one| one.message.contains("_list"));
-                assert!(is_named("CP1170", name) || is_in_lost_list, "{name} in {document}");
+                let is_in_field = !name.starts_with('w') && has_untyped_list(&contract.types);
+                assert!(
+                    is_named("CP1170", name) || is_in_lost_list || is_in_field,
+                    "{name} in {document}"
+                );
             }
         }
     }
 }
 
 #[test]
-fn the_overlay_adds_what_is_named_and_nothing_else_is_named() {
+fn a_property_that_only_a_check_declares_gets_a_field_unless_it_is_held_already() {
     let iban = json!({ "properties": { "iban": { "type": "string" } } });
     let bank = json!({ "properties": { "by": { "const": "bank" } } });
     let variant = |by: &str, other: &str| json!({ "required": ["by"], "properties": { "by": { "const": by }, other: {} } });
     let union = |bank, cash| json!([variant("bank", bank), variant("cash", cash)]);
-    let secret = json!({ "anyOf": [{ "type": "string", "writeOnly": true }, { "type": "null" }] });
 
-    for (keywords, is_lost) in [
+    for (keywords, is_added) in [
         (json!({ "if": bank, "then": iban }), true),
         (json!({ "if": bank, "else": { "required": ["iban"] } }), true),
         (json!({ "if": bank, "then": iban, "unevaluatedProperties": false }), true),
@@ -222,7 +230,6 @@ fn the_overlay_adds_what_is_named_and_nothing_else_is_named() {
         (json!({ "anyOf": [{ "required": ["by"] }, { "required": ["iban"] }] }), true),
         (json!({ "if": bank, "then": { "properties": { "inner": iban } } }), true),
         (json!({ "if": bank, "then": iban, "oneOf": union("note", "iban") }), true),
-        (json!({ "properties": { "iban": secret } }), true),
         (json!({ "if": bank, "then": iban, "oneOf": union("iban", "note") }), false),
         (json!({ "if": bank, "else": iban, "oneOf": union("note", "iban") }), false),
         (json!({ "anyOf": union("iban", "note"), "unevaluatedProperties": false }), false),
@@ -238,13 +245,14 @@ fn the_overlay_adds_what_is_named_and_nothing_else_is_named() {
         root.as_object_mut().unwrap().extend(keywords.as_object().unwrap().clone());
         let document = echo(&json!({ "Root": root }));
 
-        let (_, diagnostics) = lower(&document, &[]);
-        assert_eq!(diagnostics.len(), usize::from(is_lost), "{keywords}: {diagnostics:?}");
-        if is_lost {
-            assert!(diagnostics[0].message.contains("`iban`"), "{diagnostics:?}");
-            let is_unsent = held_by_response(&remedied(&document, &diagnostics))["iban"];
-            assert_eq!(is_unsent, diagnostics[0].code.id == "CP1171", "{keywords}");
-        }
+        let (contract, diagnostics) = lower(&document, &[]);
+        assert!(diagnostics.is_empty(), "{keywords}: {diagnostics:?}");
+        let mut fields = contract.types.all_members().filter(|member| member.name.wire == "iban");
+        let has_new_field = fields.any(|member| {
+            !member.origin.pointer.contains("/oneOf/")
+                && !member.origin.pointer.ends_with("/anyOf/0/properties/iban")
+        });
+        assert_eq!(has_new_field, is_added, "{keywords}");
     }
 }
 
@@ -259,21 +267,18 @@ fn properties_without_a_name_are_kept_after_the_overlay() {
 }
 
 #[test]
-fn a_direction_is_only_reported_where_it_would_change_a_type() {
-    for (keyword, required, is_in_response, count) in [
-        ("writeOnly", &[][..], true, 1),
-        ("writeOnly", &[], false, 0),
-        ("readOnly", &["id"], false, 1),
-        ("readOnly", &[], true, 0),
-    ] {
-        let id = json!({ "anyOf": [{ "type": "string", keyword: true }, { "type": "null" }] });
-        let mut document =
-            echo(&json!({ "Root": { "required": required, "properties": { "id": id } } }));
+fn a_direction_without_effect_is_an_error_for_servers_if_it_would_change_a_type() {
+    for (keyword, is_in_response, count) in
+        [("writeOnly", true, 1), ("writeOnly", false, 0), ("readOnly", false, 1)]
+    {
+        let id = json!({ "anyOf": [{ "type": "string", keyword: true }, { "type": "integer" }] });
+        let mut document = echo(&json!({ "Root": { "properties": { "id": id } } }));
         if !is_in_response {
             document["paths"]["/things"]["post"]["responses"] = no_content();
         }
         let (_, diagnostics) = lower(&document, &[]);
         assert_eq!(diagnostics.len(), count, "{document}");
+        assert!(diagnostics.iter().all(|one| one.error_for == Some(ErrorFor::Servers)));
         remedied(&document, &diagnostics);
     }
 }

@@ -33,7 +33,7 @@ pub(super) fn number(limits: &Number, value: &Value) -> Checked {
     let unquoted = unquoted(value).filter(|_| limits.quoted);
     let value = unquoted.as_ref().unwrap_or(value);
     let number = value.as_f64().ok_or_else(|| Fault::wrong_type(&[JsonType::Number], value))?;
-    if limits.single && !value.to_string().parse().is_ok_and(f32::is_finite) {
+    if limits.is_float && !value.to_string().parse().is_ok_and(f32::is_finite) {
         return Err(Fault::new(if number > 0.0 {
             Rule::Maximum(excess(format!("{:e}", f32::MAX), value))
         } else {

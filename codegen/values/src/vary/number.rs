@@ -67,7 +67,7 @@ pub(super) fn numbers(limits: &Number, value: &Value) -> Vec<Change> {
     let mut numbers = Vec::new();
     for (bound, inward) in [(&limits.minimum, 1.0), (&limits.maximum, -1.0)] {
         let Some(Bound { value, exclusive, digits }) = bound else {
-            numbers.push((-inward * if limits.single { 1e38 } else { 1e100 }, Intent::Unusual));
+            numbers.push((-inward * if limits.is_float { 1e38 } else { 1e100 }, Intent::Unusual));
             continue;
         };
         // An `f64` can't tell on which side of such a limit its neighbors are.

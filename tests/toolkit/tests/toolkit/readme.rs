@@ -82,7 +82,7 @@ fn a_backend_calls_two_upstreams() {
     assert_eq!(follow(&reader, "docs/guide/upstreams.md"), 0);
 
     // The generator doesn't see the backend if only the client is regenerated.
-    let keeping = |text: &str| format!("keep-undeclared-properties = true\n{text}");
+    let keeping = |text: &str| text.replace("properties = false", "properties = true");
     reader.edit("catalog/counterpart.toml", keeping);
     let error = reader.first_error("cd catalog && counterpart generate && cd .. && cargo build");
     assert!(error.contains("a server cannot use the types of `::catalog`"), "{error}");

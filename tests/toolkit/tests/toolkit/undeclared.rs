@@ -51,11 +51,11 @@ fn numbers_keep_every_digit() {
 }
 
 #[test]
-fn closed_schemas_stay_closed() {
-    let text = br#"{"name":"a","lock":{"new":1}}"#;
-    assert!(decode::<Pen>(text).is_err());
-    let tolerated: Pen = decode_tolerantly(text).unwrap();
-    assert_eq!(encode_to_string(&tolerated), r#"{"name":"a","lock":{}}"#);
+fn only_tolerant_decoding_keeps_what_a_closed_schema_forbids() {
+    let text = r#"{"name":"a","lock":{"new":1}}"#;
+    assert!(decode::<Pen>(text.as_bytes()).is_err());
+    let tolerated: Pen = decode_tolerantly(text.as_bytes()).unwrap();
+    assert_eq!(encode_to_string(&tolerated), text);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use counterpart_emit::{File, Options, Sides};
+use counterpart_emit::{BorrowError, File, Options, Sides};
 use counterpart_model::{Contract, Shape, TypeId};
 
 use super::{Place, named_schemas, note_on_local_types, real_path, tolerance, unfit};
@@ -17,7 +17,7 @@ use crate::read::Language;
 use crate::read::dialect::Dialect;
 use crate::settings::Settings;
 use crate::settings::extern_schemas::{ExternCrate, KEY};
-use crate::settings::undeclared_properties;
+use crate::settings::undeclared_properties::KEY as KEEP;
 
 /// Another contract's crate, as its options generate it.
 pub(super) struct Lender<'b> {
@@ -115,7 +115,12 @@ impl<'b> Lender<'b> {
             schemas,
         };
         let declared = counterpart_emit::borrow_types(contract, options, &lender);
-        local.extend(declared.map_err(|messages| messages.join("\n") + &self.help(dialect))?);
+        local.extend(declared.map_err(|error| match error {
+            BorrowError::Different(messages) => messages.join("\n") + &self.help(dialect),
+            BorrowError::KeepsUndeclared(names) => {
+                passes_undeclared(&format!("`{}` from `{module}`", names.join("`, `")))
+            }
+        })?);
         let reason = if is_moved {
             format!(
                 "`{module}` is generated from Swagger 2.0, whose `definitions` only a Swagger 2.0 \
@@ -151,23 +156,27 @@ impl<'b> Lender<'b> {
 }
 
 fn check_options(borrower: &Settings, lender: &Settings, module: &str) -> Result<(), String> {
-    const KEEP: &str = undeclared_properties::KEY;
-
     if lender.language()? != Language::OpenApi || lender.is_for_progenitor() {
         Err(format!(
             "`{module}` in `{KEY}` has no types to reuse; only crates that are generated from \
              OpenAPI without `client = \"progenitor\"` do"
         ))
-    } else if lender.keeps_undeclared && borrower.sides != Sides::Client {
-        Err(format!(
-            "a server cannot use the types of `{module}`, because its callers could pass any \
-             property upstream; remove `{KEEP}` from that crate, or remove the crate from `{KEY}`"
-        ))
-    } else if lender.keeps_undeclared != borrower.keeps_undeclared {
-        Err(format!("only one of this crate and `{module}` sets `{KEEP}`; set it in both"))
+    } else if lender.keeps_all_undeclared() && borrower.sides != Sides::Client {
+        Err(passes_undeclared(&format!("the types of `{module}`")))
+    } else if lender.keeps_all_undeclared() != borrower.keeps_all_undeclared() {
+        Err(format!("only one of this crate and `{module}` sets `{KEEP} = true`; set it in both"))
     } else {
         Ok(())
     }
+}
+
+/// The error for a server that would use `types`, which keep undeclared properties.
+fn passes_undeclared(types: &str) -> String {
+    format!(
+        "a server cannot use {types}, because undeclared properties would pass between its callers \
+         and the upstream\n  help: set `{KEEP} = false` in that crate, or remove the crate from \
+         `{KEY}`"
+    )
 }
 
 /// The comparison is of no use if the compiler will see other types, with other checks.

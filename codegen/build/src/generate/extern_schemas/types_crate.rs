@@ -33,7 +33,7 @@ impl<'b> SchemaFile<'b> {
         module: &'b str,
         user: &Reading,
     ) -> Result<Self, String> {
-        if settings.keeps_undeclared {
+        if settings.keeps_all_undeclared() {
             return Err(format!(
                 "`{}` has no effect on the types of `{module}`, which is a types-only crate; \
                  remove the key, or remove the crate from `{KEY}`",

@@ -120,10 +120,10 @@ pub(super) fn integer(node: &mut Node, integer: &Integer) {
 }
 
 pub(super) fn number(node: &mut Node, number: &Number) {
-    let Number { single, minimum, maximum, multiple_of, quoted, own: _ } = number;
+    let Number { is_float, single: _, minimum, maximum, multiple_of, quoted, own: _ } = number;
     node.state(Topic::Quoted, *quoted);
     kind(node, Kind::Number);
-    if *single {
+    if *is_float {
         constrain(node, Constraint::Format(ValueFormat::Float), "float");
     }
     minimum.iter().for_each(|limit| bound(node, limit, Constraint::Minimum));

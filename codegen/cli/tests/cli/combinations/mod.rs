@@ -76,7 +76,6 @@ fn missing_effects(case: &Case, project: &Project, printed: &str) -> Vec<&'stati
         let mut notes = printed.lines().filter(|line| line.contains("declares its own"));
         notes.any(|note| note.contains(name) && note.contains("Swagger 2.0") == is_from_swagger)
     };
-    let is_keeping_dropped = case.has("keep") && case.is_tolerant();
     // Tolerant clients only list this diagnostic in `check`.
     let misreads_nullable =
         case.has("3.1") && case.has("lender-3.0") && (case.has("both") || !case.is_tolerant());
@@ -102,8 +101,7 @@ fn missing_effects(case: &Case, project: &Project, printed: &str) -> Vec<&'stati
             operations.contains("GetOrderRequest") && operations.contains("PutPetRequest"),
         ),
         ("formats", pet.contains("IpAddr") == case.has("formats")),
-        ("keep", pet.contains("pub additional:") == case.has("keep")),
-        ("closed schemas", printed.contains("are still dropped") == is_keeping_dropped),
+        ("keep", pet.contains("pub additional: BTreeMap") == case.has("keep")),
         ("published", file("src/version.rs").is_empty() != case.has("published")),
         ("borrowed `Pet`", imports("Pet") == (is_borrowed && !is_from_swagger)),
         ("note on `Pet`", is_own("`Pet`") == is_from_swagger),

@@ -165,10 +165,13 @@ fn lender_options(case: &Case) -> String {
     ];
     let common = common_options(case);
     let common = if is_client { common } else { common.replace(KEEP, "") };
-    options_of(case, &options) + &common
+    let has_server = !case.has("client") && !case.has("sdk");
+    let drops = if has_server && !case.has("keep") { DROP } else { "" };
+    options_of(case, &options) + &common + drops
 }
 
 const KEEP: &str = "keep-undeclared-properties = true";
+const DROP: &str = "keep-undeclared-properties = false\n";
 
 /// The options that the manual says to give both crates.
 fn common_options(case: &Case) -> String {

@@ -33,12 +33,13 @@ async fn write_only_values_are_never_returned() {
 
 #[tokio::test]
 async fn read_only_and_undeclared_values_are_ignored() {
-    let todo =
-        json!({ "id": 7, "title": "Tea", "createdAt": "1999-01-01T00:00:00Z", "admin": true });
-    assert_eq!(
-        write(&todos(), "POST /todos", todo).await.json(),
-        json!({ "id": 1, "title": "Tea", "done": false, "createdAt": "2026-03-01T08:00:00Z" })
-    );
+    for created in ["1999-01-01T00:00:00Z", "not even valid"] {
+        let todo = json!({ "id": 7, "title": "Tea", "createdAt": created, "admin": true });
+        assert_eq!(
+            write(&todos(), "POST /todos", todo).await.json(),
+            json!({ "id": 1, "title": "Tea", "done": false, "createdAt": "2026-03-01T08:00:00Z" })
+        );
+    }
 }
 
 #[tokio::test]

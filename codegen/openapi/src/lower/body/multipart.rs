@@ -42,6 +42,11 @@ pub(super) fn content<'a>(
     let encodings = encodings(lowering, medium, &names);
     let mut parts = Vec::new();
     for (property, field) in properties.iter().zip(fields(names.iter().copied())) {
+        if !lowering.options.has_no_server
+            && lowering.schemas.is_for_other_direction(property.schema, medium.direction)
+        {
+            continue;
+        }
         let encoding =
             encodings.iter().find(|(name, _)| *name == property.name).map(|(_, node)| *node);
         parts.push(part(lowering, medium, property, encoding, field)?);
@@ -169,7 +174,8 @@ fn part<'a>(
     let presence = if is_null_missing {
         Presence::Optional
     } else {
-        let is_required = property.required && !is_for_other_direction(lowering, medium, property);
+        let is_required = property.required
+            && !lowering.schemas.is_for_other_direction(property.schema, medium.direction);
         lowering.schemas.presence(property.schema, is_required)
     };
     let declared = encoding.and_then(|encoding| lowering.text(encoding, "contentType"));
@@ -206,16 +212,6 @@ fn part<'a>(
         presence,
         headers,
     })
-}
-
-/// Returns true for a `readOnly` part of a request, and a `writeOnly` part of a response.
-fn is_for_other_direction<'a>(
-    lowering: &mut Lowering<'a>,
-    medium: &Medium<'_, 'a>,
-    property: &Property<'a>,
-) -> bool {
-    let keyword = if medium.direction.request { "readOnly" } else { "writeOnly" };
-    lowering.keyword(property.schema, keyword).and_then(Node::as_bool) == Some(true)
 }
 
 /// The `items` of a list, which may be `null`. A union of a file and a list of files is such a

@@ -272,39 +272,6 @@ impl<'a> SchemaReader<'a> {
         });
     }
 
-    /// Reports the `format` of a string that Kubernetes also sends as an integer.
-    pub(super) fn report_int_or_string(&mut self, format: Node<'a>) {
-        let Some(schema) = format.parent() else { return };
-        let Some(types) = schema.get("type") else { return };
-        let has_integers = |schema: Node<'a>| {
-            let mut names = schema.get("type").into_iter().flat_map(|all| all.items().chain([all]));
-            names.any(|name| matches!(name.as_str(), Some("integer" | "number")))
-        };
-        // A parameter is text in any case, and a union can have another variant for integers.
-        let is_covered = schema.parent().is_some_and(|outer| {
-            outer.get("in").is_some_and(|place| place.as_str().is_some())
-                || outer.items().any(has_integers)
-        });
-        if is_covered || has_integers(schema) {
-            return;
-        }
-
-        let workspace = self.resolver.workspace();
-        let actions = if self.version == Version::V3_0 && !workspace.is_converted() {
-            overlay::replace(workspace, types, "{ anyOf: [{ type: integer }, { type: string }] }")
-        } else if types.is_array() {
-            // An update appends to a list.
-            overlay::update(workspace, schema, "{ type: [integer] }")
-        } else {
-            overlay::update(workspace, schema, "{ type: [integer, string] }")
-        };
-        let message = "`format: int-or-string` allows integers, but the type is a string";
-        let warning = Diagnostic::warning(codes::INT_OR_STRING, message)
-            .at(format.place(), "integers cannot be sent or received")
-            .help_with_actions("allow both types", &actions);
-        self.report_loss(LossKind::Values, format, warning);
-    }
-
     pub(super) fn report_pattern(&mut self, node: Node<'a>, ecma: &str, failure: &Failure) {
         let diagnostic = failure.diagnostic(ecma);
         if self.is_tolerant_client {

@@ -10,7 +10,7 @@
 //!    enums and other types with a name get a definition. Components keep their name, and inline
 //!    schemas get one from their position. Identical inline schemas use the same definition.
 //! 4. Keywords for which there is no type become assertions ([`checks`]). What only they declare
-//!    is reported ([`unheld`]).
+//!    gets an untyped field, or is reported ([`unheld`]).
 //! 5. [`finish`] inserts boxes into recursive types, and determines which types are used in
 //!    requests and responses.
 //!
@@ -237,6 +237,25 @@ impl<'a> Schemas<'a> {
         self.default(schema).map_or(Presence::Optional, Presence::Defaulted)
     }
 
+    /// Returns true if a property with this schema is `readOnly` and in a request, or `writeOnly` and
+    /// in a response.
+    pub(crate) fn is_for_other_direction(
+        &mut self,
+        schema: Node<'a>,
+        direction: Direction,
+    ) -> bool {
+        let facts = self.reader.facts(schema);
+        let access = self.reader.access(&facts);
+        if direction.request { access.is_read_only } else { access.is_write_only }
+    }
+
+    /// Returns true if a property with this schema is `readOnly` or `writeOnly`.
+    pub(crate) fn is_one_way(&mut self, schema: Node<'a>) -> bool {
+        let facts = self.reader.facts(schema);
+        let access = self.reader.access(&facts);
+        access.is_read_only || access.is_write_only
+    }
+
     pub(crate) fn admits_null(&mut self, schema: Node<'a>) -> bool {
         let facts = self.reader.facts(schema);
         self.reader.admits_null(&facts)
@@ -277,8 +296,9 @@ impl<'a> Schemas<'a> {
     /// Returns all definitions.
     pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas<'a> {
         self.settle();
-        let unheld = self.unheld();
+        let mut unheld = self.unheld();
         let aliases = self.unify();
+        unheld.add_fields(&mut self.types);
         finish::finish(&mut self);
         for (alias, main) in aliases {
             self.types.get_mut(alias).direction = self.types.get(main).direction;

@@ -2,7 +2,7 @@
 
 use counterpart_model::{
     Additional, Assertion, Bound, Definition, Direction, Docs, Integer, Member, Number, Object,
-    Presence, Shape, Text, Type, TypeId, Types, UnionRule, UnionVariant,
+    OneWay, Presence, Shape, Text, Type, TypeId, Types, UnionRule, UnionVariant,
 };
 use std::fmt::Write;
 
@@ -122,6 +122,12 @@ fn print_member(types: &Types, member: &Member) -> String {
     }
     if member.secret {
         marks.push_str(" secret");
+    }
+    if member.read_only {
+        marks.push_str(" read-only");
+    }
+    if matches!(member.one_way, Some(OneWay::WriteOnly { .. })) {
+        marks.push_str(" write-only");
     }
     format!(
         "{}{wire}{presence}: {}{marks}{}",

@@ -235,7 +235,11 @@ fn scalars() -> Vec<OwnRow> {
             json!([9_007_199_254_740_993_i64]),
         ),
         (json!({ "type": "integer", "multipleOf": 3 }), json!([i64::MAX - 1]), json!([i64::MAX])),
-        (json!({ "type": "number", "format": "float" }), json!([3e38, 0.1]), json!([4e38])),
+        (
+            json!({ "type": "array", "items": { "type": "number", "format": "float" } }),
+            json!([[3e38, 0.1]]),
+            json!([[4e38]]),
+        ),
         (
             json!({ "type": "number", "format": "float", "maximum": 0.1 }),
             json!([0.1]),

@@ -85,7 +85,7 @@ async fn numbers_and_strings_are_converted_without_losing_a_digit() {
         (json(r#"{"price":"9007199254740993"}"#), Err("/price has more digits")),
         (json(r#"{"price":"1e-400"}"#), Err("/price has more digits")),
         (json(r#"{"price":"1e400"}"#), Err("/price has more digits")),
-        (json(r#"{"weight":"16777217"}"#), Err("/weight has more digits")),
+        (json(r#"{"weight":"9007199254740993"}"#), Err("/weight has more digits")),
         (json(r#"{"count":"1.5"}"#), Err("/count must be an integer")),
         (json(r#"{"count":"007"}"#), Err("/count must be")),
         (json(r#"{"price":"NaN"}"#), Err("/price must be a number")),

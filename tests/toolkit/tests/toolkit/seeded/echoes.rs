@@ -13,7 +13,7 @@ use super::{Seeded, capitalized, json_response, letters, reference};
 
 const VALUES_PER_SCHEMA: usize = 24;
 
-/// No `f32` has these values exactly.
+/// No `f32` has these values exactly. An array's items have that type.
 const FLOAT_LIMITS: &[f64] = &[-0.7, 0.001, 0.1, 0.3, 0.9, 99.99, 3.4e38];
 
 /// A schema, and [`VALUES_PER_SCHEMA`] valid values.

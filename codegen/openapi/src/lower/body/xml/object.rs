@@ -75,9 +75,7 @@ impl<'a> Walk<'_, 'a> {
         // The name of a list is only used with `wrapped: true`.
         let name = self.name(items, &wire)?;
         let form = self.form(items, &array.items, &name)?;
-        let one_way = ["readOnly", "writeOnly"]
-            .iter()
-            .any(|keyword| self.lowering.keyword(schema, keyword).is_some());
+        let one_way = self.lowering.schemas.is_one_way(schema);
         Ok(XmlMember {
             wire,
             name,

@@ -2,7 +2,8 @@
 //! `writeOnly`.
 
 use super::walk::{children, named, references};
-use counterpart_model::{Direction, OneWay, Presence, Shape, Type, TypeId, Types};
+use counterpart_model::{Direction, Member, OneWay, Presence, Shape, Type, TypeId, Types};
+use std::collections::BTreeSet;
 
 /// Marks all types that the types of requests and responses contain.
 pub(super) fn spread(types: &mut Types, roots: &[(Type, Direction)]) {
@@ -48,4 +49,68 @@ pub(super) fn weaken(types: &mut Types) {
             }
         }
     }
+}
+
+/// Makes the types for requests leave out `readOnly` properties.
+pub(super) fn omit_read_only(types: &mut Types) {
+    for id in types.iter().map(|(id, _)| id).collect::<Vec<_>>() {
+        types.get_mut(id).choices.omits_read_only = true;
+    }
+}
+
+/// Lets requests keep the `readOnly` properties that select a union's variant. Frameworks mark a
+/// discriminator like that if its class has no setter for it, but callers must still send it.
+pub(super) fn keep_selecting_properties(types: &mut Types) {
+    if !types.all_members().any(|member| member.read_only) {
+        return;
+    }
+
+    let mut selecting = Vec::new();
+    for (union, definition) in types.iter() {
+        let tag = match &definition.shape {
+            Shape::Tagged(union) => Some(&union.tag),
+            Shape::Untagged(union) => union.selector.as_ref().map(|selector| &selector.property),
+            _ => continue,
+        };
+        let selects = |member: &Member| match tag {
+            Some(tag) => member.name.wire == *tag,
+            None => is_constant(types, &member.ty),
+        };
+        for id in variants(types, union) {
+            let members = types.get(id).members().iter().enumerate();
+            let found = members.filter(|(_, member)| member.read_only && selects(member));
+            selecting.extend(found.map(|(at, _)| (id, at)));
+        }
+    }
+
+    for (id, at) in selecting {
+        if let Shape::Object(object) = &mut types.get_mut(id).shape
+            && let Some(member) = object.members.get_mut(at)
+        {
+            member.read_only = false;
+        }
+    }
+}
+
+/// Returns the definitions that can hold a union's whole value.
+fn variants(types: &Types, union: TypeId) -> BTreeSet<TypeId> {
+    let mut found = BTreeSet::new();
+    let mut waiting = vec![union];
+    while let Some(id) = waiting.pop() {
+        let shape = &types.get(id).shape;
+        if found.insert(id) && !matches!(shape, Shape::Object(_)) {
+            waiting.extend(children(shape).filter_map(|ty| match types.behind(ty) {
+                Type::Named(id) | Type::Boxed(id) => Some(*id),
+                _ => None,
+            }));
+        }
+    }
+    found
+}
+
+fn is_constant(types: &Types, ty: &Type) -> bool {
+    let ty = types.behind(ty);
+    let shape = types.definition_of(ty).map(|definition| &definition.shape);
+    matches!(ty, Type::Literal(_))
+        || matches!(shape, Some(Shape::Enum(set)) if set.variants.len() == 1)
 }

@@ -8,8 +8,8 @@
 // 1. `circles.rs` replaces a schema that only refers to itself with any JSON value, and turns
 //    recursive or very deep aliases into newtypes.
 // 2. `boxes.rs` adds `Box` to recursive and large types.
-// 3. `direction.rs` marks the types that requests and responses use, and makes required `readOnly`
-//    and `writeOnly` properties optional where needed.
+// 3. `direction.rs` marks the types that requests and responses use, and applies `readOnly` and
+//    `writeOnly`.
 // 4. `finite.rs` reports types with no finite value, such as an object that requires itself.
 
 mod boxes;
@@ -30,5 +30,9 @@ pub(super) fn finish(schemas: &mut Schemas<'_>) {
     boxes::box_large_types(&mut schemas.types);
     direction::spread(&mut schemas.types, &schemas.roots);
     direction::weaken(&mut schemas.types);
+    direction::keep_selecting_properties(&mut schemas.types);
+    if schemas.reader.has_server {
+        direction::omit_read_only(&mut schemas.types);
+    }
     finite::report(schemas);
 }

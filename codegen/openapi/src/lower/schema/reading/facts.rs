@@ -260,6 +260,10 @@ impl<'a> Facts<'a> {
         narrowed
     }
 
+    pub(crate) fn is_secret(&self) -> bool {
+        self.notes.secret || self.formats.iter().any(|format| format.as_str() == Some("password"))
+    }
+
     pub(crate) fn place(&self) -> Option<Node<'a>> {
         self.sources.first().copied()
     }

@@ -79,7 +79,8 @@ impl<'a> SchemaReader<'a> {
     fn gathered(&mut self, node: Node<'a>) -> Rc<Facts<'a>> {
         let target = self.target_of_reference(node);
         if let Some(target) = target.filter(|_| self.version == Version::V3_0 || node.len() == 1) {
-            return self.facts(target);
+            let facts = self.facts(target);
+            return self.with_access_of(node, facts);
         }
         let mut facts = self.read(node);
         let listed: Vec<Node<'a>> = node

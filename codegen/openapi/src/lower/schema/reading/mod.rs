@@ -6,7 +6,8 @@
 //    - `keywords.rs` lists the keywords and the supported `x-` extensions.
 //    - `values.rs` reads `enum` and `const`, and the extensions that name and describe their
 //      values, such as `x-enum-varnames`. `literal.rs` reads a single value, such as a default.
-//    - `lenient.rs` reads common mistakes as their authors meant them.
+//    - `lenient.rs` reads common mistakes as their authors meant them, and `conventions.rs` the
+//      ways in which frameworks write `readOnly`, `writeOnly` and some formats.
 // 2. Combining it with others. `gather.rs` follows `$ref` and `allOf`, and `conjunction.rs` merges
 //    the schemas that must all be satisfied.
 // 3. The result. `facts.rs` holds it, with the allowed JSON types in `type_set.rs`.
@@ -15,6 +16,7 @@
 // another one.
 
 pub(super) mod conjunction;
+pub(super) mod conventions;
 pub(super) mod facts;
 pub(super) mod gather;
 pub(super) mod keywords;

@@ -31,6 +31,7 @@ impl<'a> SchemaReader<'a> {
         }
         self.read_members_and_items(node, &mut facts);
         self.ignore_values_of_items(node, &mut facts);
+        self.read_type_from_format(node, &mut facts);
         read_notation(node, &mut facts);
         facts
     }

@@ -46,6 +46,13 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) is_client_only: bool,
     /// See [`Options::is_for_progenitor`](crate::Options::is_for_progenitor).
     pub(crate) is_for_progenitor: bool,
+    /// True if keywords only mean what the specification says, and only `properties` and `required`
+    /// add fields. [`conventions`](super::conventions) has what changes otherwise.
+    pub(crate) is_literal: bool,
+    /// The opposite of [`Options::has_no_server`](crate::Options::has_no_server).
+    pub(crate) has_server: bool,
+    /// See [`Options::keeps_undeclared`](crate::Options::keeps_undeclared).
+    pub(crate) keeps_undeclared: bool,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(crate) format_types: BTreeMap<String, OwnType>,
     /// See [`Options::is_tolerant_client`](crate::Options::is_tolerant_client).
@@ -113,6 +120,9 @@ impl<'a> SchemaReader<'a> {
             has_client: !options.has_no_client,
             is_client_only: options.is_client_only(),
             is_for_progenitor: options.is_for_progenitor,
+            is_literal: options.is_for_progenitor,
+            has_server: !options.has_no_server,
+            keeps_undeclared: options.keeps_undeclared,
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,
             reconciles_properties: options.reconciles_properties || options.is_tolerant_client,

@@ -40,7 +40,8 @@ impl<'a> Schemas<'a> {
             }
             return LoweredSchema::ty(empty);
         }
-        let items = self.lower_all(&items, &hint.then("Item"));
+        let mut items = self.lower_all(&items, &hint.then("Item"));
+        narrow_float(&mut items);
         LoweredSchema::ty(array_of(facts, items))
     }
 
@@ -79,6 +80,15 @@ impl<'a> Schemas<'a> {
             assertions,
             ..LoweredSchema::shape(Shape::Newtype(Type::Tuple(Box::new(tuple))))
         }
+    }
+}
+
+/// Reads items with `format: float` as `f32`, since an embedding would otherwise double in size.
+fn narrow_float(items: &mut Type) {
+    match items {
+        Type::Number(number) => number.single = number.is_float,
+        Type::Nullable(inner) => narrow_float(inner),
+        _ => {}
     }
 }
 

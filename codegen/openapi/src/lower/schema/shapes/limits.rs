@@ -82,10 +82,10 @@ impl<'a> SchemaReader<'a> {
 
     pub(crate) fn number(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let mut own = self.own_type(facts);
-        let mut single = false;
+        let mut is_float = false;
         for format in &facts.formats {
             match format.as_str().unwrap_or_default() {
-                "float" => single = true,
+                "float" => is_float = true,
                 "double" => {}
                 other if self.format_types.contains_key(other) => {}
                 other if is_decimal(other) && !self.is_for_progenitor => {
@@ -128,7 +128,16 @@ impl<'a> SchemaReader<'a> {
         let mut multiples = facts.number.multiples.iter().filter_map(|node| node.as_number());
         let multiple_of = multiples.next().map(str::to_owned);
         let assertions = multiples.map(|text| Assertion::MultipleOf(text.to_owned())).collect();
-        let ty = Type::Number(Number { single, minimum, maximum, multiple_of, quoted: false, own });
+        let single = is_float && (self.is_for_progenitor || own.is_some());
+        let ty = Type::Number(Number {
+            is_float,
+            single,
+            minimum,
+            maximum,
+            multiple_of,
+            quoted: false,
+            own,
+        });
         LoweredSchema { assertions, ..LoweredSchema::ty(ty) }
     }
 

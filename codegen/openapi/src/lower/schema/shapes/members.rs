@@ -43,7 +43,8 @@ impl<'a> Schemas<'a> {
         if facts.types.is_empty() {
             return LoweredProperty::Never;
         }
-        let one_way = match (facts.notes.read_only, facts.notes.write_only) {
+        let access = self.reader.access(&facts);
+        let one_way = match (access.is_read_only, access.is_write_only) {
             (true, false) if found.required => Some(OneWay::ReadOnly),
             (false, true) => Some(OneWay::WriteOnly { required: found.required }),
             _ => None,
@@ -74,7 +75,7 @@ impl<'a> Schemas<'a> {
             ty,
             presence,
             one_way,
-            read_only: facts.notes.read_only,
+            read_only: access.is_read_only,
             deprecated: facts.notes.deprecated,
             secret,
             null_is_absent: false,

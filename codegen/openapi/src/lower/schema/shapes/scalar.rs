@@ -19,12 +19,7 @@ impl<'a> SchemaReader<'a> {
                 Some(Known::Checked(_) | Known::Binary) => {}
                 Some(Known::Secret) => secret = true,
                 None if self.format_types.contains_key(name) => {}
-                None => {
-                    self.report_unknown_format(*node, name, "for strings");
-                    if name == "int-or-string" {
-                        self.report_int_or_string(*node);
-                    }
-                }
+                None => self.report_unknown_format(*node, name, "for strings"),
             }
         }
         if facts.text.base64 && !formats.contains(&Format::Base64) {

@@ -53,7 +53,10 @@ impl<'a> Schemas<'a> {
         let content = Content::new(&shape, &assertions, &self.sharing);
         let hash = hash_of(&content);
         let known = self.sharing.first.get(&hash).into_iter().flatten();
-        let first = known.into_iter().find(|known| is_same(known, &content)).map(|known| known.id);
+        let is_literal = self.reader.is_literal;
+        let mut same = known.filter(|known| is_same(known, &content));
+        let first =
+            same.find(|known| is_literal || same_read_only(known, &content)).map(|known| known.id);
         let name = hint.as_str().to_owned();
         if let Some(id) = first.and_then(|first| self.sharing.places.get(&(first, name.clone()))) {
             return Type::Named(*id);
@@ -165,6 +168,14 @@ fn text_of(value: &impl Debug) -> String {
 
 fn is_same(left: &Content, right: &Content) -> bool {
     left.assertions == right.assertions && same_shape(&left.shape, &right.shape)
+}
+
+/// Returns whether two objects with the same properties agree on which ones requests lack.
+fn same_read_only(left: &Content, right: &Content) -> bool {
+    let (Shape::Object(left), Shape::Object(right)) = (&left.shape, &right.shape) else {
+        return true;
+    };
+    left.members.iter().zip(&right.members).all(|(left, right)| left.read_only == right.read_only)
 }
 
 /// Returns whether two types are equal. Documentation of the types themselves, and their places,

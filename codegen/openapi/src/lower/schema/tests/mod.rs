@@ -4,6 +4,7 @@ mod arrays;
 mod codes;
 mod combination;
 mod conditions;
+mod conventions;
 mod corpus;
 mod defaults;
 mod enums;

@@ -1,8 +1,8 @@
-//! Reports what a schema declares, but its type does not hold.
+//! Finds what a schema declares, but its type does not hold.
 //!
 //! Keywords such as `then` become checks, and add nothing to a type. A property that only they
-//! declare is therefore checked and then dropped, and their `writeOnly` has no effect. Other types
-//! would break programs, so the user gets a warning with the change that leads to the right type.
+//! declare would be checked and then dropped, so it gets an untyped field. Where that isn't
+//! possible, the user gets a diagnostic with the change that leads to the right type.
 //!
 //! Lowering records the keywords that become checks. They are compared with the types at the end,
 //! since the type of a reference may be lowered later.
@@ -11,14 +11,15 @@
 //
 // This file records the keywords, runs these comparisons and reports their results:
 //
-// - `properties.rs` finds properties that are dropped because only a keyword such as `then` or
-//   `dependentSchemas` declares them.
+// - `properties.rs` finds properties that only a keyword such as `then` or `dependentSchemas`
+//   declares, and `fields.rs` gives them fields.
 // - `one_way.rs` finds a `readOnly` or `writeOnly` that has no effect.
 // - `responses.rs` finds response types that drop a `writeOnly` property which the server probably
 //   sends, or that require `@odata.type`, which servers usually omit.
 //
 // `holder.rs` lists the structs, maps and arrays behind a type's aliases and unions.
 
+mod fields;
 mod holder;
 mod one_way;
 mod properties;
@@ -28,9 +29,10 @@ use super::reading::facts::{All, Facts};
 use super::reading::keywords::Keyword;
 use super::shapes::shape::Form;
 use super::{SchemaReader, Schemas, origin};
-use counterpart_diagnostic::{Diagnostic, LossKind, Span};
+use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, Span};
 use counterpart_document::load::Node;
-use counterpart_model::{Additional, Direction, Object, Origin, Shape, Type};
+use counterpart_model::{Additional, Direction, Object, Origin, Shape, Type, Types};
+use fields::NewFields;
 use one_way::IgnoredKeyword;
 use std::collections::HashMap;
 
@@ -75,6 +77,14 @@ struct Lost {
 pub(super) struct Unheld {
     lost: Vec<Lost>,
     keywords: Vec<IgnoredKeyword>,
+    fields: Vec<NewFields>,
+}
+
+impl Unheld {
+    /// Adds the missing fields. Identical inline schemas must be unified already.
+    pub(super) fn add_fields(&mut self, types: &mut Types) {
+        self.fields.drain(..).for_each(|fields| fields.add(types));
+    }
 }
 
 impl<'a> Schemas<'a> {
@@ -133,11 +143,10 @@ impl<'a> Schemas<'a> {
         let inner = one_way::inner_schemas(facts);
         let is_marked =
             |schema: &Node<'a>| schema.get("writeOnly").and_then(Node::as_bool) == Some(true);
-        let is_secret = facts.notes.secret
-            || facts.formats.iter().any(|format| format.as_str() == Some("password"));
         // A keyword that is repeated outside a union, as its diagnostic advises, is no mistake.
-        if facts.notes.write_only && !is_secret && !inner.iter().any(is_marked) {
-            let is_own = facts.sources.iter().copied().filter(is_marked).eq([node]);
+        if facts.notes.write_only && !facts.is_secret() && !inner.iter().any(is_marked) {
+            let is_own =
+                is_marked(&node) && facts.sources.iter().all(|one| *one == node || !is_marked(one));
             self.declarations.write_only.insert(node.place(), WriteOnly { property: node, is_own });
         }
 
@@ -153,8 +162,9 @@ impl<'a> Schemas<'a> {
         let Declarations { checked, mut one_way, .. } = std::mem::take(&mut self.declarations);
         let types = &self.types;
         self.reader.silently(|reader| {
-            lost.extend(properties::compare(reader, types, &checked, &mut one_way));
-            Unheld { lost, keywords: one_way::compare(reader, types, &one_way) }
+            let (fields, losses) = properties::compare(reader, types, &checked, &mut one_way);
+            lost.extend(losses);
+            Unheld { lost, fields, keywords: one_way::compare(reader, types, &one_way) }
         })
     }
 
@@ -174,7 +184,13 @@ impl<'a> Schemas<'a> {
             }
             diagnostics.push(diagnostic);
         }
-        keywords.into_iter().for_each(|keyword| diagnostics.push(keyword.diagnostic));
+        for IgnoredKeyword { diagnostic, .. } in keywords {
+            diagnostics.push(if is_unknown {
+                diagnostic
+            } else {
+                diagnostic.error_for(ErrorFor::Servers)
+            });
+        }
     }
 }
 

@@ -5,7 +5,7 @@ use crate::lower::overlay;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
 use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
-use counterpart_document::load::{Node, Version};
+use counterpart_document::load::Node;
 use counterpart_model::{Member, OneWay, Presence, Shape, TypeId, Types};
 use std::collections::{HashMap, HashSet};
 
@@ -41,12 +41,14 @@ pub(super) fn compare<'a>(
             let Some(all) = schemas.get(&property) else { continue };
             let (read_only, write_only) = keywords(reader, all);
 
-            // `readOnly` changes nothing about an optional property.
+            // For a client, `readOnly` changes nothing about an optional property.
             let is_required = member.one_way.is_none() && member.presence == Presence::Required;
+            let is_set =
+                is_required || reader.has_server && (!member.read_only || write_only.is_some());
             let is_sent = !matches!(member.one_way, Some(OneWay::WriteOnly { .. }));
             let found = [
                 (WRITE_ONLY, write_only.filter(|_| is_sent), read_only.is_some()),
-                (READ_ONLY, read_only.filter(|_| is_required), write_only.is_some()),
+                (READ_ONLY, read_only.filter(|_| is_set), write_only.is_some()),
             ];
             for (keyword, place, has_both) in found {
                 let Some(place) = place else { continue };
@@ -57,7 +59,7 @@ pub(super) fn compare<'a>(
                 } else {
                     let advice =
                         format!("set `{keyword}: true` on the property's outermost schema");
-                    warning.help_with_actions(&advice, &actions(reader, member, all, keyword))
+                    warning.help_with_actions(&advice, &actions(reader, member, keyword))
                 };
                 ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
             }
@@ -70,6 +72,7 @@ pub(super) fn compare<'a>(
 pub(super) fn inner_schemas<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
     let mut inner = [branches(facts), item_schemas(facts), value_schemas(facts)].concat();
     inner.extend(variants(facts));
+    inner.extend(&facts.object.names);
     inner.extend(facts.array.parts.iter().flat_map(|part| &part.prefix));
     inner
 }
@@ -85,7 +88,8 @@ fn keywords<'a>(reader: &mut SchemaReader<'a>, all: &All<'a>) -> (Option<Span>, 
         }
         let facts = reader.facts(schema);
         let place = |keyword: &str| {
-            let mut values = facts.sources.iter().filter_map(|source| source.get(keyword));
+            let mut values =
+                facts.sources.iter().chain([&schema]).filter_map(|source| source.get(keyword));
             values.find(|value| value.as_bool() == Some(true)).map(Node::place)
         };
         found = (found.0.or_else(|| place(READ_ONLY)), found.1.or_else(|| place(WRITE_ONLY)));
@@ -98,25 +102,16 @@ fn warning(member: &Member, keyword: &str, place: Span) -> Diagnostic {
     let message = format!("`{keyword}` has no effect on property `{}`", member.name.wire);
     let result = match keyword {
         WRITE_ONLY => "responses still include this property, so a handler could send it back",
-        _ => "requests must still include this property",
+        _ => "requests still include this property, so a caller could set it",
     };
     Diagnostic::warning(codes::UNHELD_DIRECTION, message)
         .at(place, "ignored")
         .at(member.origin.span, result)
 }
 
-fn actions<'a>(
-    reader: &mut SchemaReader<'a>,
-    member: &Member,
-    all: &All<'a>,
-    keyword: &str,
-) -> Vec<String> {
-    // OpenAPI 3.0 ignores keywords next to `$ref`.
-    let first = all.first().filter(|_| reader.version == Version::V3_0);
-    let referred = first.and_then(|schema| reader.facts(*schema).place());
+fn actions(reader: &SchemaReader<'_>, member: &Member, keyword: &str) -> Vec<String> {
     let workspace = reader.resolver.workspace();
-    let target = referred.or_else(|| overlay::node_at(workspace, &member.origin));
-
+    let target = overlay::node_at(workspace, &member.origin);
     let update = format!("{{ {keyword}: true }}");
     target.map(|schema| overlay::update(workspace, schema, &update)).unwrap_or_default()
 }

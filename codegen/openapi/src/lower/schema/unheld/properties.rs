@@ -1,5 +1,6 @@
 //! Finds the properties that checks declare, and that no field holds.
 
+use super::fields::{NewFields, untyped_field};
 use super::holder::Holders;
 use super::{Checked, Lost, branches, item_schemas, note_schemas, value_schemas, variants};
 use crate::lower::overlay;
@@ -9,7 +10,7 @@ use crate::lower::schema::reading::keywords::Keyword;
 use crate::lower::schema::shapes::members::FoundProperty;
 use counterpart_diagnostic::{Diagnostic, LossKind, Span, codes::lower as codes};
 use counterpart_document::load::{Identity, Node, Workspace};
-use counterpart_model::{Additional, Object, Origin, Type, Types};
+use counterpart_model::{Additional, Object, Origin, Shape, Type, Types};
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 /// The most declarations that a diagnostic shows.
@@ -18,8 +19,10 @@ const SHOWN: usize = 3;
 /// The properties that one struct lacks.
 struct Lack<'a, 't> {
     origin: &'t Origin,
-    /// The first declaration of each name. `None` stands for the properties without a name.
-    declared: BTreeMap<Option<&'a str>, Span>,
+    object: &'t Object,
+    /// The first declaration of each name, and all of its schemas. `None` stands for the properties
+    /// without a name.
+    declared: BTreeMap<Option<&'a str>, (Node<'a>, All<'a>)>,
 }
 
 struct Comparison<'a, 't, 'r> {
@@ -28,17 +31,18 @@ struct Comparison<'a, 't, 'r> {
     one_way: &'r mut HashMap<Span, All<'a>>,
     waiting: Vec<(Node<'a>, Holders<'t>)>,
     visited: HashSet<(Identity, Vec<*const ()>)>,
-    lacks: BTreeMap<(Span, &'t str), Lack<'a, 't>>,
+    /// Several structs can have the same origin, such as the variants of a union.
+    lacks: BTreeMap<(Span, &'t str), Vec<Lack<'a, 't>>>,
 }
 
-/// Returns a loss for each struct that lacks properties. The schemas of those that have a field
-/// are added to `one_way`.
+/// Returns the fields that structs can gain, and a loss for each that still lacks properties. The
+/// schemas of the properties that already have a field are added to `one_way`.
 pub(super) fn compare<'a>(
     reader: &mut SchemaReader<'a>,
     types: &Types,
     checked: &[Checked<'a>],
     one_way: &mut HashMap<Span, All<'a>>,
-) -> Vec<Lost> {
+) -> (Vec<NewFields>, Vec<Lost>) {
     let mut comparison = Comparison {
         reader,
         types,
@@ -58,12 +62,69 @@ pub(super) fn compare<'a>(
         comparison.compare(&facts, &holders);
     }
 
-    let workspace = comparison.reader.resolver.workspace();
-    let losses = comparison.lacks.values().map(|lack| {
+    let (mut fields, mut losses) = (Vec::new(), Vec::new());
+    for mut lacks in comparison.lacks.into_values() {
+        for lack in &mut lacks {
+            fields.extend(lack.take_fields(reader, types));
+        }
+        let Some(lack) =
+            lacks.into_iter().reduce(Lack::merge).filter(|lack| !lack.declared.is_empty())
+        else {
+            continue;
+        };
         let body = checked.iter().find(|one| std::ptr::eq(&raw const one.origin, lack.origin));
-        loss(workspace, lack, body.and_then(|body| body.listing.clone()))
-    });
-    losses.collect()
+        losses.push(loss(
+            reader.resolver.workspace(),
+            &lack,
+            body.and_then(|body| body.listing.clone()),
+        ));
+    }
+    (fields, losses)
+}
+
+impl<'a> Lack<'a, '_> {
+    /// Removes the properties that can have a field, and returns the fields.
+    fn take_fields(&mut self, reader: &mut SchemaReader<'a>, types: &Types) -> Vec<NewFields> {
+        if reader.is_literal || self.object.additional != Additional::Ignored {
+            return Vec::new();
+        }
+        // The map will hold them, and programs look for them there.
+        if reader.keeps_undeclared {
+            self.declared.clear();
+            return Vec::new();
+        }
+
+        // The properties of an error's body, for example, are in no definition.
+        let owners = types.iter().filter(|(_, definition)| {
+            definition.origin == *self.origin
+                && matches!(&definition.shape, Shape::Object(object) if object == self.object)
+        });
+        let owners: Vec<_> = owners.map(|(id, _)| id).collect();
+        if owners.is_empty() {
+            return Vec::new();
+        }
+
+        // Another crate declares a shared struct, and only knows the checks in its own file.
+        let file = self.origin.span.source;
+        let is_shared = reader.shared.iter().any(|(_, schema)| schema.source() == file);
+
+        let mut members = Vec::new();
+        self.declared.retain(|name, (declaration, all)| {
+            let name = name.filter(|_| !is_shared || declaration.source() == file);
+            let field = name.and_then(|name| untyped_field(reader, (name, *declaration), all));
+            let is_left = field.is_none();
+            members.extend(field);
+            is_left
+        });
+        owners.into_iter().map(|owner| NewFields { owner, members: members.clone() }).collect()
+    }
+
+    fn merge(mut self, other: Self) -> Self {
+        for (name, declaration) in other.declared {
+            self.declared.entry(name).or_insert(declaration);
+        }
+        self
+    }
 }
 
 impl<'a, 't> Comparison<'a, 't, '_> {
@@ -76,7 +137,7 @@ impl<'a, 't> Comparison<'a, 't, '_> {
         let further = holders.further_values();
         let described = values.iter().find(|schema| self.describes_values(**schema));
         if let Some(schema) = described.filter(|_| further.is_empty()) {
-            self.lack(holders, None, *schema);
+            self.lack(holders, None, *schema, &[]);
         }
         self.descend(values, further);
 
@@ -96,7 +157,7 @@ impl<'a, 't> Comparison<'a, 't, '_> {
 
         for FoundProperty { name, node, all, .. } in declared {
             if !holders.holds(name) && !all.iter().any(|schema| self.forbids(*schema)) {
-                self.lack(holders, Some(name), node);
+                self.lack(holders, Some(name), node, &all);
             }
             let mut types = holders.further_values();
             let members: Vec<_> = holders.members().filter(|one| one.name.wire == name).collect();
@@ -168,13 +229,23 @@ impl<'a, 't> Comparison<'a, 't, '_> {
         }
     }
 
-    fn lack(&mut self, holders: &Holders<'t>, name: Option<&'a str>, declaration: Node<'a>) {
+    fn lack(
+        &mut self,
+        holders: &Holders<'t>,
+        name: Option<&'a str>,
+        declaration: Node<'a>,
+        schemas: &[Node<'a>],
+    ) {
         // A closed object refuses further properties because its schema says so.
         let lacking = holders.structs.iter();
-        for &(_, origin) in lacking.filter(|(one, _)| name.is_some() || is_open(one)) {
-            let lack = self.lacks.entry((origin.span, origin.pointer.as_str()));
-            let lack = lack.or_insert_with(|| Lack { origin, declared: BTreeMap::new() });
-            lack.declared.entry(name).or_insert(declaration.place());
+        for &(object, origin) in lacking.filter(|(one, _)| name.is_some() || is_open(one)) {
+            let lacks = self.lacks.entry((origin.span, origin.pointer.as_str())).or_default();
+            if lacks.iter().all(|lack| lack.object != object) {
+                lacks.push(Lack { origin, object, declared: BTreeMap::new() });
+            }
+            for lack in lacks.iter_mut().filter(|lack| lack.object == object) {
+                lack.declared.entry(name).or_insert((declaration, All::new())).1.extend(schemas);
+            }
         }
     }
 }
@@ -219,7 +290,7 @@ fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<String>>
     let declarations = lack.declared.values().take(SHOWN);
     let warning = Diagnostic::warning(codes::UNHELD_PROPERTY, message);
     let diagnostic = declarations
-        .fold(warning, |warning, span| warning.at(*span, "declared here"))
+        .fold(warning, |warning, (node, _)| warning.at(node.place(), "declared here"))
         .at(lack.origin.span, "the type generated for this object cannot send or receive it")
         .help_with_actions(advice, &actions.unwrap_or_default());
 

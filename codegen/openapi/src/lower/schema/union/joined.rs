@@ -103,7 +103,9 @@ impl<'a> SchemaReader<'a> {
     fn double(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let lowered = self.number(facts);
         let number = match lowered.shape {
-            Form::Inline(Type::Number(number)) => Number { single: false, ..number },
+            Form::Inline(Type::Number(number)) => {
+                Number { is_float: false, single: false, ..number }
+            }
             // The limits contradict each other, and an assertion rejects every value.
             _ => Number { own: self.own_type(facts), ..Number::default() },
         };

@@ -1,0 +1,130 @@
+//! The types of schemas with `readOnly` and `writeOnly` properties, on each side.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::{Build, Product, Sides};
+
+const USER: &str =
+    "properties: { name: { type: string }, admin: { type: boolean, readOnly: true } }";
+
+/// Writes a document whose only operation takes and returns the schema `User`.
+fn document(name: &str, version: &str, schemas: &str) -> PathBuf {
+    let medium = "{ schema: { $ref: '#/components/schemas/User' } }";
+    let media_type = if name == "parts" { "multipart/form-data" } else { "application/json" };
+    let text = format!(
+        "openapi: 3.1.0
+info: {{ title: Users, version: {version} }}
+paths:
+  /users:
+    post:
+      operationId: add
+      requestBody: {{ content: {{ {media_type}: {medium} }} }}
+      responses: {{ '200': {{ description: Added., content: {{ application/json: {medium} }} }} }}
+components: {{ schemas: {{ {schemas} }} }}"
+    );
+    let path =
+        Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("one-way-{name}-{version}.yaml"));
+    std::fs::write(&path, text).unwrap();
+    path
+}
+
+fn build(name: &str, schemas: &str) -> Build {
+    Build::new(document(name, "1.1.0", schemas)).name("users")
+}
+
+fn generate(build: &Build) -> Product {
+    build.generate(&mut |_| ()).unwrap().into_product()
+}
+
+/// Lists the head and the fields of each struct in a file.
+fn structs(build: &Build, file: &str) -> String {
+    let files = generate(build).files;
+    let lines = files.iter().find(|one| one.path == file).unwrap().text.lines().map(str::trim);
+    let parts = lines.filter_map(|line| match line.strip_prefix("pub struct ") {
+        Some(head) => Some(format!("| {}", head.trim_end_matches(" {"))),
+        None => Some(line.strip_prefix("pub ")?.split_once(": ")?.0.to_owned()),
+    });
+    parts.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn only_a_client_has_read_only_fields_in_requests() {
+    let build = build("sides", &format!("User: {{ {USER}, additionalProperties: true }}"));
+    let split =
+        r#"| User, open name admin additional | UserRequest, open, skips("admin") name additional"#;
+    assert_eq!(structs(&build, "types.rs"), split);
+    assert_eq!(structs(&build.clone().sides(Sides::Server), "types.rs"), split);
+    assert_eq!(structs(&build.clone().only_types(), "types.rs"), split);
+    assert_eq!(
+        structs(&build.sides(Sides::Client), "types.rs"),
+        "| User, open name admin additional"
+    );
+}
+
+#[test]
+fn a_map_never_holds_a_write_only_property() {
+    let user =
+        "properties: { pin: { anyOf: [{ type: string, writeOnly: true }, { type: 'null' }] } }";
+    let build = build("map", &format!("User: {{ {user}, additionalProperties: true }}"));
+    let expected = r#"| User, open, skips("pin") additional | UserRequest, open pin additional"#;
+    assert_eq!(structs(&build, "types.rs"), expected);
+}
+
+#[test]
+fn inline_schemas_that_only_differ_in_read_only_are_two_types() {
+    let open = USER.replace(", readOnly: true", "");
+    let build =
+        build("inline", &format!("User: {{ properties: {{ a: {{ {open} }}, b: {{ {USER} }} }} }}"));
+    let types = structs(&build, "types.rs");
+    assert!(types.contains(r#"UserBRequest, open, skips("admin") name"#), "{types}");
+    assert!(!types.contains("UserARequest"), "{types}");
+}
+
+#[test]
+fn requests_keep_a_read_only_discriminator() {
+    let variant = |kind: &str| {
+        format!(
+            "{{ properties: {{ kind: {{ enum: [{kind}], readOnly: true }}, id: {{ readOnly: true }} }} }}"
+        )
+    };
+    let variants =
+        "oneOf: [{ $ref: '#/components/schemas/A' }, { $ref: '#/components/schemas/B' }]";
+    for discriminator in ["", ", discriminator: { propertyName: kind }"] {
+        let schemas = format!(
+            "User: {{ {variants}{discriminator} }}, A: {}, B: {}",
+            variant("A"),
+            variant("B")
+        );
+        let types = structs(&build("tags", &schemas), "types.rs");
+        assert!(types.contains(r#"ARequest, open, skips("id")"#), "{types}");
+    }
+}
+
+#[test]
+fn a_handler_gets_no_read_only_part() {
+    let build = build("parts", &format!("User: {{ {USER} }}"));
+    assert!(!structs(&build, "operations.rs").contains("admin"));
+    assert!(structs(&build.sides(Sides::Client), "operations.rs").contains("admin"));
+}
+
+#[test]
+fn a_server_has_no_custom_type_with_read_only_properties() {
+    let build = build("custom", &format!("User: {{ {USER} }}")).schema_type("User", "crate::User");
+    let error = build.generate(&mut |_| ()).err().unwrap().to_string();
+    assert!(error.contains("`readOnly`"), "{error}");
+    assert!(!generate(&build.sides(Sides::Client)).has_errors());
+}
+
+#[test]
+fn a_keyword_without_effect_only_stops_the_current_version_of_a_server() {
+    let mixed = "User: { properties: { pin: { anyOf: [{ type: string, writeOnly: true }, { type: integer }] } } }";
+    assert!(generate(&build("mixed", mixed)).has_errors());
+    assert!(!generate(&build("mixed", mixed).sides(Sides::Client)).has_errors());
+
+    let fixed = mixed.replace("pin: {", "pin: { writeOnly: true,");
+    let build = build("mixed", &fixed).published(vec![document("mixed", "1.0.0", mixed)]);
+    let product = generate(&build);
+    assert!(!product.has_errors(), "{:?}", product.diagnostics);
+}

@@ -1,7 +1,7 @@
 //! Generated values of the header field `Idempotency-Key`.
 
 use super::repetition::IdempotencyKeys;
-use super::retry::random;
+use crate::message::random::random_bytes;
 use crate::message::{Parameter, Place, RequestSpec};
 use http::{HeaderName, HeaderValue, Method};
 
@@ -27,8 +27,7 @@ pub(super) fn is_documented(spec: &RequestSpec) -> bool {
 /// The header field with a new UUID of version 4. It has no quotes, because documents specify
 /// `format: uuid`.
 pub(super) fn generate() -> (HeaderName, HeaderValue) {
-    let bits = (u128::from(random()) << 64) | u128::from(random());
-    let uuid = uuid::Builder::from_random_bytes(bits.to_be_bytes()).into_uuid();
+    let uuid = uuid::Builder::from_random_bytes(random_bytes()).into_uuid();
     let value = HeaderValue::try_from(uuid.to_string())
         .expect("a UUID consists of digits, letters and hyphens");
     (HeaderName::from_static(NAME), value)

@@ -7,10 +7,10 @@ use super::repetition::Repetition;
 use super::send::{Outcome, head};
 use super::settings::Settings;
 use super::verdict::{History, Prospect};
+use crate::message::random::random_bytes;
 use crate::message::{Effect, Retry, RetryWhen};
 use http::header::RETRY_AFTER;
 use http::{HeaderMap, StatusCode};
-use std::hash::{BuildHasher, RandomState};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, SystemTime};
 
@@ -86,19 +86,6 @@ impl RepetitionBudget {
     }
 }
 
-/// Returns unpredictable bits without another dependency: the operating system provides the keys of
-/// `RandomState`, and each instance has other ones.
-pub(super) fn random() -> u64 {
-    // In a browser, its keys are the same for every visitor.
-    #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
-    let seed = js_sys::Math::random().to_bits();
-    // Processes that are forked or restored from one snapshot have the same keys too, but not the
-    // same time.
-    #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
-    let seed = crate::clock::system_time();
-    RandomState::new().hash_one(seed)
-}
-
 /// The delay that the server of the API or that of its tokens asks for.
 pub(super) fn requested_delay(outcome: &Outcome) -> Option<Duration> {
     if let Err(Cause::Transport(error)) = outcome {
@@ -133,7 +120,7 @@ pub(super) fn doubled(first_delay: Duration, attempts: u32) -> Duration {
 
 pub(super) fn random_part(longest: Duration) -> Duration {
     let longest = u64::try_from(longest.as_millis()).unwrap_or(u64::MAX);
-    Duration::from_millis(random() % longest.saturating_add(1))
+    Duration::from_millis(u64::from_ne_bytes(random_bytes()) % longest.saturating_add(1))
 }
 
 /// `Retry-After`: seconds, or a date. Some servers send a fraction, which HTTP does not allow.

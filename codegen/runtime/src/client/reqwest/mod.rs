@@ -126,7 +126,7 @@ struct Server {
 /// The origin of the settings of a reqwest client.
 #[derive(Clone, Copy)]
 enum Settings {
-    /// The client has certificates only if the base URL needs them.
+    /// The client has certificates only if the base URL or its proxy needs them.
     Default,
     Builder,
 }
@@ -318,8 +318,9 @@ impl Transport for ReqwestTransport {
         base.set_path(&format!("{}/", server.prefix));
         let url = base.join(url).ok()?;
         let origin = url.origin().ascii_serialization();
+        let may_need_certificates = base.scheme() == "http" && url.origin() != base.origin();
         let transport = match server.settings {
-            Settings::Default if url.scheme() != server.blank.scheme() => Self::new(origin),
+            Settings::Default if may_need_certificates => Self::new(origin),
             settings => Self::with_settings(server.client.clone(), &origin, settings),
         };
         let target = url

@@ -9,6 +9,8 @@ use ::reqwest::{ClientBuilder, Url};
 use http::HeaderValue;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, RANGE};
 use http::request::Parts;
+#[cfg(any(feature = "reqwest", test))]
+use hyper_util::client::proxy::matcher::Matcher;
 use std::error::Error;
 use std::time::Duration;
 
@@ -31,13 +33,21 @@ pub(super) fn page_url() -> Option<Url> {
 pub(super) fn default_builder(base: &Url) -> ClientBuilder {
     let agent = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
     let builder = ::reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT);
-    // Only `https` needs certificates. Reading those of the operating system takes time, and many
-    // containers have none.
     #[cfg(feature = "reqwest")]
-    let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
+    let builder =
+        if uses_tls(base, &Matcher::from_system()) { builder } else { builder.tls_certs_only([]) };
     #[cfg(not(feature = "reqwest"))]
     let _ = base;
     builder
+}
+
+/// Returns true if the server or its proxy uses TLS. Only then are the operating system's
+/// certificates loaded, because that takes time, and many containers have none.
+#[cfg(any(feature = "reqwest", test))]
+fn uses_tls(base: &Url, proxies: &Matcher) -> bool {
+    let proxy = || proxies.intercept(&base.origin().ascii_serialization().parse().ok()?);
+    base.scheme() == "https"
+        || proxy().is_some_and(|proxy| proxy.uri().scheme_str() == Some("https"))
 }
 
 /// Builds a client that sends each request once, and only to the server that it names.
@@ -135,6 +145,20 @@ mod tests {
         socket.shutdown().await.unwrap();
         // Closing a socket with unread bytes would reset the connection.
         let _ = socket.read_to_end(&mut Vec::new()).await;
+    }
+
+    #[test]
+    fn certificates_are_loaded_for_an_https_server_or_proxy() {
+        for (base, proxy, expected) in [
+            ("https://api.example", "", true),
+            ("http://api.example", "", false),
+            ("http://api.example", "http://proxy.example", false),
+            ("http://api.example/v1", "https://proxy.example", true),
+            ("http://direct.example", "https://proxy.example", false),
+        ] {
+            let proxies = Matcher::builder().http(proxy).no("direct.example").build_lossy();
+            assert_eq!(uses_tls(&base.parse().unwrap(), &proxies), expected, "{base} {proxy}");
+        }
     }
 
     /// Without a TLS feature, reqwest has the connector of this client.

@@ -98,7 +98,8 @@ impl OAuth2 {
         Self { sends_secret_in_body: true, ..self }
     }
 
-    /// Overrides the document's token URL.
+    /// Overrides the document's token URL. A client with an `https` base URL only sends its secret
+    /// to an `http` URL if you pass that URL here.
     ///
     /// As in the document, it can be relative to the client's base URL. Given
     /// `https://api.example/v1`, `token` resolves to `https://api.example/v1/token`, and `/token`

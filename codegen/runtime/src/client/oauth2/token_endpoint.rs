@@ -31,6 +31,8 @@ const NO_URL: &str =
     "the document has no URL for this flow, so set one with `OAuth2::with_token_url`";
 const INVALID_URL: &str =
     "the token URL is invalid: it must be relative, or begin with `http://` or `https://`";
+const INSECURE_URL: &str = "the document's token URL uses `http`, although the base URL uses \
+    `https`; to send the secret there anyway, or to another URL, use `OAuth2::with_token_url`";
 const NO_TRANSPORT: &str =
     "the transport of the client cannot request tokens, so set one with `OAuth2::with_transport`";
 
@@ -79,6 +81,9 @@ impl TokenEndpoint {
             Some(own) => {
                 let target = url[Position::BeforePath..Position::AfterQuery].to_owned();
                 Destination { transport: Arc::clone(own), target }
+            }
+            None if settings.token_url.is_none() && is_downgrade(transport, reference) => {
+                return Err(Cause::Settings(INSECURE_URL).into());
             }
             None => transport.destination_of_url(reference).ok_or(Cause::Settings(NO_TRANSPORT))?,
         };
@@ -154,6 +159,12 @@ impl OAuth2 {
         let in_header = self.client_secret.as_ref().filter(|_| !self.sends_secret_in_body);
         in_header.is_some_and(|secret| changes(&self.client_id) || changes(secret))
     }
+}
+
+/// Returns true if a URL leads from an `https` base URL to `http`.
+fn is_downgrade(transport: &dyn Transport, url: &str) -> bool {
+    transport.base_url().is_some_and(|base| base.scheme_str() == Some("https"))
+        && Url::parse(url).is_ok_and(|url| url.scheme() == "http")
 }
 
 fn documented(scopes: Scopes) -> Vec<Scope> {

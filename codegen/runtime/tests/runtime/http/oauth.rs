@@ -6,8 +6,8 @@ use super::ping::{PingError, PingRequest, PingResponse};
 use axum::response::{IntoResponse, Redirect};
 use counterpart::Body;
 use counterpart::client::{
-    Credential, Error, ErrorKind, MiddlewareTransport, OAuth2, OAuth2Error, ReqwestTransport,
-    TokenSource, Transport, TransportFuture, Verdict,
+    Credential, Error, ErrorKind, MiddlewareTransport, OAuth2, OAuth2Error, OAuth2Flows,
+    ReqwestTransport, TokenSource, Transport, TransportFuture, Verdict,
 };
 use http::{Request, Response, StatusCode};
 use std::collections::VecDeque;
@@ -364,6 +364,34 @@ async fn token_urls_are_resolved_against_the_base_url_without_its_credentials() 
     ping(&signed_in(Arc::new(ReqwestTransport::new(&base)), &url)).await.unwrap();
     assert_eq!(issuer.take(), ["/token -"]);
     assert_eq!(api.take(), [call]);
+}
+
+#[tokio::test]
+async fn an_https_client_only_uses_an_http_token_url_if_it_is_told_to() {
+    let issuer = Script::default();
+    let url = &*format!("http://{}/token", serve(issuer.clone()).await).leak();
+    let api = serve(Script::default()).await;
+    let client = |scheme: &str, login: OAuth2| {
+        let flows = OAuth2Flows { token_url: Some(url), refresh_url: Some(url), scopes: &[] };
+        let base = format!("{scheme}://{api}");
+        let transport = ReqwestTransport::with_builder(super::harness::reqwest_builder(), base);
+        let client = Client::new(transport.unwrap()).without_repetition();
+        client.with_scheme("login", Credential::oauth2(login, flows))
+    };
+
+    let logins: [fn() -> OAuth2; 2] =
+        [|| OAuth2::client_credentials("app", SECRET), || OAuth2::refresh_token("app", SECRET)];
+    for login in logins {
+        let error = failure(&client("https", login())).await.to_string();
+        assert!(error.contains("uses `http`") && error.contains("with_token_url"), "{error}");
+        assert_eq!(issuer.take(), [""; 0]);
+
+        // The API's server has no TLS, so the call fails after it has its token.
+        let error = ping(&client("https", login().with_token_url(url))).await.unwrap_err();
+        assert_ne!(error.kind(), ErrorKind::Token);
+        ping(&client("http", login())).await.unwrap();
+        assert_eq!(issuer.take().len(), 2);
+    }
 }
 
 #[tokio::test]

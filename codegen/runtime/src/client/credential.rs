@@ -5,6 +5,7 @@ use super::renewal::{Renewable, Scopes};
 use super::settings::Settings;
 use super::token_source::{Source, TokenSource};
 use crate::message::Draft;
+use crate::message::cookies::keeping_cookies;
 use crate::message::draft::add;
 use crate::message::percent::{Keep, is_cookie_octet, push};
 use base64::Engine;
@@ -250,8 +251,8 @@ impl RenewableHeader {
     pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Cause> {
         self.sent = self.tokens.token().await.map_err(Cause::Transport)?;
         let value = sensitive(&self.name, &format!("{}{}", self.prefix, self.sent));
-        headers
-            .insert(self.name.clone(), value.map_err(|fault| Cause::InvalidRequest(vec![fault]))?);
+        let value = value.map_err(|fault| Cause::InvalidRequest(vec![fault]))?;
+        keeping_cookies(headers, |headers| drop(headers.insert(&self.name, value)));
         Ok(())
     }
 }

@@ -6,6 +6,7 @@ use super::error::Cause;
 use super::forwarding::FORWARDED;
 use super::incoming::ExpectedResponses;
 use crate::message::body::{Body, LARGE};
+use crate::message::cookies::keeping_cookies;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
 use crate::message::encoded_template::{Digits, encoded};
 use crate::message::template::{fits, misread};
@@ -59,7 +60,7 @@ impl Outgoing {
         let mut headers = draft.take_headers();
         if !client.0.headers.is_empty() {
             let own = std::mem::replace(&mut headers, client.0.headers.clone());
-            headers.extend(own);
+            keeping_cookies(&mut headers, |headers| headers.extend(own));
         }
         if let Some(accept) = accept(expected) {
             headers.entry(ACCEPT).or_insert(accept);
@@ -85,7 +86,7 @@ impl Outgoing {
         self.method = head.method;
 
         self.tokens.retain(|token| !head.headers.contains_key(&token.name));
-        self.headers.extend(head.headers);
+        keeping_cookies(&mut self.headers, |headers| headers.extend(head.headers));
         Ok(self)
     }
 
@@ -106,7 +107,7 @@ impl Outgoing {
     pub(super) fn set_header(&mut self, name: HeaderName, value: HeaderValue) {
         // a credential that is set for one call replaces that of the client
         self.tokens.retain(|token| token.name != name);
-        self.headers.insert(name, value);
+        keeping_cookies(&mut self.headers, |headers| drop(headers.insert(name, value)));
     }
 
     /// Adds header fields that belong together, unless the caller has set one of them.
@@ -182,13 +183,7 @@ impl Client {
         let chosen = spec.security.iter().find(satisfied).copied();
         let named = spec.security.iter().copied().flatten();
         let schemes = chosen.into_iter().flatten().chain(named).chain(otherwise);
-        let mut credentials = schemes.filter_map(credential);
-        // A single credential competes with no other. This saves 700 instructions.
-        if all.len() == 1 {
-            let only = credentials.next();
-            return only.and_then(|only| only.apply(draft)).into_iter().collect();
-        }
-        apply_first_for_each_place(credentials, draft)
+        apply_first_for_each_place(schemes.filter_map(credential), draft)
     }
 }
 
@@ -235,7 +230,6 @@ pub(super) fn header_field(
 }
 
 /// Adds each credential that competes with no earlier one. Returns those with renewable tokens.
-#[cold]
 fn apply_first_for_each_place<'c>(
     credentials: impl Iterator<Item = &'c Credential>,
     draft: &mut Draft,
@@ -341,7 +335,6 @@ fn accept(expected: ExpectedResponses) -> Option<HeaderValue> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::client::TestDouble;
 
     #[test]
     fn a_key_that_is_also_a_parameter_is_sent_once() {
@@ -361,44 +354,6 @@ mod tests {
             draft.faults,
             ["the credential in `x-key` contains characters that are not allowed in headers"]
         );
-    }
-
-    #[test]
-    fn a_single_credential_is_sent_as_if_there_were_others() {
-        let credentials = [
-            Credential::bearer("valid"),
-            Credential::bearer("a\nb"),
-            Credential::query("key", "1"),
-            Credential::cookie("key", "1"),
-            Credential::mutual_tls(),
-        ];
-        let requirements: [&[&[&str]]; 6] =
-            [&[], &[&[]], &[&["a"]], &[&["b"]], &[&["a", "b"]], &[&[], &["b"], &["a"], &["a"]]];
-        let sent = |client: &Client, security| {
-            let spec = RequestSpec {
-                name: "",
-                method: "GET",
-                path: "/",
-                rivals: &[],
-                security,
-                fields: &[],
-            };
-            let mut draft = Draft::request(&[]);
-            assert!(client.authenticate(&spec, &mut draft).is_empty());
-            (draft.headers, draft.query, draft.cookies, draft.faults)
-        };
-
-        let client = Client::for_server(TestDouble::default(), "/", &[]);
-        for credential in credentials {
-            for scheme in ["a", WITHOUT_SCHEME, FORWARDED] {
-                let single = client.clone().with_credential(scheme, credential.clone());
-                let several = single.clone().with_credential("unused", Credential::mutual_tls());
-                for security in requirements {
-                    let expected = sent(&several, security);
-                    assert_eq!(sent(&single, security), expected, "{scheme} {security:?}");
-                }
-            }
-        }
     }
 
     #[test]

@@ -215,6 +215,22 @@ async fn cookies_keep_the_characters_that_they_allow() {
 }
 
 #[tokio::test]
+async fn cookies_from_all_sources_are_merged() {
+    let double = TestDouble::default();
+    double.respond::<Session>(204, &());
+    let client = Client::new(double.clone())
+        .with_header("cookie", "region=eu;note=client; sid=client")
+        .with_scheme("session", Credential::cookie("sid", "key"));
+    let call = || client.call(Session { note: Some("parameter".to_owned()) });
+    call().await.unwrap();
+    call().with_header("cookie", "sid=call; trace=1").await.unwrap();
+
+    let requests = double.requests::<Session>();
+    assert_eq!(requests[0].headers()["cookie"], "region=eu; note=parameter; sid=key");
+    assert_eq!(requests[1].headers()["cookie"], "region=eu; note=parameter; sid=call; trace=1");
+}
+
+#[tokio::test]
 async fn other_cookies_do_not_log_a_user_out() {
     for (cookies, status) in [
         (&b"sid=100%; other=K\xf6ln; note=100%"[..], 204),

@@ -218,7 +218,6 @@ pub(crate) mod parameter {
 pub(crate) mod xml {
     pub(crate) const MALFORMED: &str = "it is not well-formed";
     pub(crate) const DOCTYPE: &str = "document type declarations are not supported";
-    pub(crate) const ENCODING: &str = "its encoding is not supported";
     pub(crate) const ENTITY: &str = "unknown entity";
     pub(crate) const UNCLOSED: &str = "an element is not closed";
     pub(crate) const TOO_DEEP: &str = "elements are nested too deeply";

@@ -98,7 +98,7 @@ mod tests {
             r#"{"ö":"€ &,","_charset_":"windows-1252"}"#
         );
         assert_eq!(read("; charset=ISO-8859-1", "a=%F6"), r#"{"a":"ö"}"#);
-        assert_eq!(read("; charset=ISO-8859-1", "a=%C3%B6"), r#"{"a":"ö"}"#);
+        assert_eq!(read("; charset=ISO-8859-1", "a=%C3%B6"), r#"{"a":"Ã¶"}"#);
         assert_eq!(
             read("", "a=%F6"),
             "is not a valid form: a field is not valid percent-encoded UTF-8"

@@ -5,18 +5,23 @@
 
 use crate::message::percent::{self, Plus};
 use crate::message::{Format, charset};
-use encoding_rs::{UTF_8, WINDOWS_1252};
+use encoding_rs::{Encoding, WINDOWS_1252};
+use std::borrow::Cow;
 
-/// Returns the body to send. If the charset can't represent it, it stays in UTF-8, since many
-/// recipients ignore the label.
-pub(super) fn fit(body: Vec<u8>, format: Format, media_type: &str) -> Vec<u8> {
+/// Returns the body to send, and its media type. If the charset can't represent the body, it stays
+/// in UTF-8, and the media type says so.
+pub(super) fn fit(
+    body: Vec<u8>,
+    format: Format,
+    media_type: &'static str,
+) -> (Vec<u8>, Cow<'static, str>) {
     // Few media types have any parameters.
     if memchr::memchr(b';', media_type.as_bytes()).is_none() {
-        return body;
+        return (body, media_type.into());
     }
     let (Some(label), Ok(text)) = (charset::other_than_utf8(media_type), str::from_utf8(&body))
     else {
-        return body;
+        return (body, media_type.into());
     };
 
     let fitted = match format {
@@ -24,12 +29,12 @@ pub(super) fn fit(body: Vec<u8>, format: Format, media_type: &str) -> Vec<u8> {
         Format::Form(_) => form(text, label, media_type).map(String::into_bytes),
         #[cfg(feature = "xml")]
         Format::Xml(_) => xml(text, label),
-        _ => return body,
+        _ => return (body, media_type.into()),
     };
-    fitted.unwrap_or_else(|| {
-        tracing::warn!(media_type, "sending a body in UTF-8, because it doesn't fit its `charset`");
-        body
-    })
+    match fitted {
+        Some(fitted) => (fitted, media_type.into()),
+        None => (body, media_type.replace(label, "utf-8").into()),
+    }
 }
 
 /// Transcodes the escapes of a form.
@@ -51,7 +56,7 @@ fn form(text: &str, label: &str, media_type: &str) -> Option<String> {
         rest = after;
     }
 
-    // Our servers prefer a `_charset_` field, and UTF-8 if the bytes happen to be valid in it.
+    // A `_charset_` field takes precedence over the label.
     let read_back = charset::decode_form(transcoded.as_bytes(), media_type).ok()?;
     let is_same = percent::decode(&read_back, Plus::Space) == percent::decode(text, Plus::Space);
     is_same.then_some(transcoded)
@@ -77,18 +82,20 @@ fn xml(text: &str, label: &str) -> Option<Vec<u8>> {
     }
 
     if escaped.is_ascii() {
-        return Some(escaped.into_bytes());
+        let encoding = Encoding::for_label(label.as_bytes());
+        return encoding.is_none_or(Encoding::is_ascii_compatible).then(|| escaped.into_bytes());
     }
     encode(&escaped.replacen("UTF-8", label, 1), label)
 }
 
 /// Returns `None` unless the charset extends ASCII and has all of the text's characters.
 fn encode(text: &str, label: &str) -> Option<Vec<u8>> {
-    let encoding = charset::named(label.as_bytes())
-        .filter(|encoding| *encoding != UTF_8 && encoding.is_ascii_compatible())?;
-    // The library treats ISO-8859-1 as Windows-1252, which has additional characters such as `€`.
-    let is_latin1 = encoding == WINDOWS_1252 && !label.contains("1252");
-    if is_latin1 && text.chars().any(|character| character > '\u{ff}') {
+    let encoding =
+        Encoding::for_label(label.as_bytes()).filter(|encoding| encoding.is_ascii_compatible())?;
+    // The library treats ASCII and ISO-8859-1 as Windows-1252, which has more characters.
+    let is_subset = encoding == WINDOWS_1252 && !label.contains("1252");
+    let last = if label.to_ascii_lowercase().contains("ascii") { '\u{7f}' } else { '\u{ff}' };
+    if is_subset && text.chars().any(|character| character > last) {
         return None;
     }
 
@@ -100,18 +107,20 @@ fn encode(text: &str, label: &str) -> Option<Vec<u8>> {
 mod tests {
     use super::*;
 
-    fn sent(format: Format, charset: &str, body: &str) -> Vec<u8> {
-        fit(body.into(), format, &format!("a/b; charset={charset}"))
+    /// The body, and the charset under which it's sent.
+    fn sent(format: Format, charset: &str, body: &str) -> (String, String) {
+        let (body, media_type) = fit(body.into(), format, format!("a/b; charset={charset}").leak());
+        (String::from_utf8(body).unwrap(), media_type.replace("a/b; charset=", ""))
     }
 
     #[test]
     fn json_is_escaped_under_any_other_label() {
         for charset in ["ISO-8859-1", "us-ascii", "cp437"] {
-            let escaped = br#"{"\u00f6":"\\\ud83d\ude00"}"#;
-            assert_eq!(sent(Format::Json, charset, r#"{"ö":"\\😀"}"#), escaped);
+            let escaped = r#"{"\u00f6":"\\\ud83d\ude00"}"#;
+            assert_eq!(sent(Format::Json, charset, r#"{"ö":"\\😀"}"#).0, escaped);
         }
         for charset in ["UTF-8", "utf8", "\"utf-8\""] {
-            assert_eq!(sent(Format::Json, charset, r#""ö""#), r#""ö""#.as_bytes());
+            assert_eq!(sent(Format::Json, charset, r#""ö""#).0, r#""ö""#);
         }
     }
 
@@ -125,11 +134,9 @@ mod tests {
             ("us-ascii", "a=%C3%B6", None),
             ("UTF-16", "a=%C3%B6", None),
             ("ISO-8859-1", "_charset_=utf-8&a=%C3%B6", None),
-            // In ISO-8859-1, `Ã¶` has the bytes of `ö` in UTF-8.
-            ("ISO-8859-1", "a=%C3%83%C2%B6", None),
         ] {
-            let found = String::from_utf8(sent(Format::Form(&[]), charset, form)).unwrap();
-            assert_eq!(found, expected.unwrap_or(form), "{charset}");
+            let (body, label) = expected.map_or((form, "utf-8"), |body| (body, charset));
+            assert_eq!(sent(Format::Form(&[]), charset, form), (body.into(), label.into()));
         }
     }
 
@@ -142,5 +149,6 @@ mod tests {
             b"<?xml encoding=\"latin1\"?><\xf6>&#8364;</\xf6>"
         );
         assert_eq!(xml("<あ/>", "latin1"), None);
+        assert_eq!(xml("<a/>", "utf-16"), None);
     }
 }

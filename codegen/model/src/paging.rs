@@ -35,6 +35,8 @@ pub struct Paging {
     pub limit: Option<PageInput>,
     /// The sign of the last page, if that still has a cursor or a URL.
     pub end: Option<ListEnd>,
+    /// A result code that means success, although it looks like a failure.
+    pub success_code: Option<String>,
     /// The query parameters that are repeated if the URL of the next page lacks them.
     pub required_query: Vec<String>,
 }

@@ -201,6 +201,7 @@ pub(super) fn for_runtime(paging: &Paging, accept: Option<&str>) -> runtime::Pag
         page_count,
         limit,
         end,
+        success_code,
         required_query,
     } = paging;
     let mut rule = of_style(style).items(texts(items)).id(texts(id));
@@ -209,6 +210,7 @@ pub(super) fn for_runtime(paging: &Paging, accept: Option<&str>) -> runtime::Pag
     rule = total.iter().map(|path| texts(path)).fold(rule, runtime::Paging::total);
     rule = page_count.iter().map(|path| texts(path)).fold(rule, runtime::Paging::page_count);
     rule = limit.iter().map(place).fold(rule, runtime::Paging::limit);
+    rule = success_code.iter().map(|code| text(code)).fold(rule, runtime::Paging::success_code);
     rule = accept.into_iter().map(text).fold(rule, runtime::Paging::accept);
     rule = rule.required_query(texts(required_query));
     match end {

@@ -166,6 +166,7 @@ fn paging_for_rule(rule: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -
             "ends_with_repeated_cursor",
             (rule.end == Some(ListEnd::RepeatedCursor)).then(String::new),
         ),
+        ("success_code", rule.success_code.as_deref().map(string)),
         ("required_query", non_empty_list(&rule.required_query)),
         ("accept", accept.map(string)),
     ];

@@ -6,7 +6,7 @@
 use super::decoding::{Decoding, Refusal, is_web_page, sentences};
 use super::error::UndocumentedResponse;
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
-use crate::json::{DecodeError, Mode};
+use crate::json::{DecodeError, Kind, Mode, Value};
 use crate::message::media::{choose_lenient, essence, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::Received;
@@ -102,7 +102,7 @@ impl ExpectedResponses {
         let candidate =
             covering().min_by_key(Candidate::rank).filter(|_| !covering().any(accepts))?;
         let is_plain = matches!(only_body(candidate)?.format, Format::Bytes | Format::Lines);
-        is_plain.then_some((candidate, 0))
+        (is_plain && !may_be_json_error(head, candidate)).then_some((candidate, 0))
     }
 
     /// The successes that can take the place of a status that at most the `default` for errors
@@ -243,6 +243,7 @@ impl Unlisted<'_> {
         let body = self.body.trim_ascii();
         let fits = match only_body(candidate)?.format {
             Format::Json | Format::Empty => false,
+            Format::Bytes => !(may_be_json_error(self.head, candidate) && is_json_object(body)),
             Format::Form(_) => body.contains(&b'=') && body.iter().all(|byte| is_in_forms(*byte)),
             Format::Events { .. } => ["data:", "event:", "id:", "retry:", ":"]
                 .iter()
@@ -316,6 +317,25 @@ pub(super) fn is_problem(head: &Head) -> bool {
 fn may_be_web_page(head: &Head) -> bool {
     has_label(head, &["text/html", "application/xhtml+xml"])
         && !head.headers.contains_key(CONTENT_DISPOSITION)
+}
+
+/// Many APIs send their errors as JSON with the status 200, also in place of a PDF. Only the body
+/// tells, because others label everything as JSON. A file of any type may be a stored JSON file.
+fn may_be_json_error(head: &Head, candidate: Candidate) -> bool {
+    let excludes_json = |media: &Media| {
+        let documented = essence(media.media_type);
+        matches!(media.format, Format::Bytes)
+            && !is_json(documented)
+            && !documented.contains('*')
+            && !documented.eq_ignore_ascii_case("application/octet-stream")
+    };
+    head.media_type().is_some_and(is_json)
+        && !head.headers.contains_key(CONTENT_DISPOSITION)
+        && candidate.spec.media().iter().all(excludes_json)
+}
+
+fn is_json_object(body: &[u8]) -> bool {
+    Mode::Tolerant.tape(body).is_ok_and(|tape| Value::root(&tape).kind() == Kind::Object)
 }
 
 pub(super) fn has_label(head: &Head, media_types: &[&str]) -> bool {

@@ -15,7 +15,7 @@ use crate::message::fields::{Fields, json_object};
 use crate::message::media::{BodyKind, essence, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
-use crate::message::{Format, Media, Reader, ResponseSpec};
+use crate::message::{Format, Media, Reader, ResponseSpec, foreign};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderName, HeaderValue};
 
@@ -25,6 +25,8 @@ pub(super) type Visit<'v> = &'v mut dyn FnMut(&mut Reader<'_>) -> bool;
 /// The reason why a response has no value.
 pub(super) enum Refusal {
     Invalid(Faults),
+    /// The type accepts the body, but it's [an error or an envelope](foreign::refusal).
+    Foreign(DecodeError),
     TooLarge(Exceeded),
 }
 
@@ -92,6 +94,33 @@ impl Decoding<'_> {
 
         let faults = faults.map_err(Refusal::TooLarge)?;
         if has_value && faults.is_empty() { Ok(()) } else { Err(Refusal::Invalid(faults)) }
+    }
+
+    /// Judges a body that was read without any declared property. That decodes other values, so an
+    /// accepted body is read once more.
+    #[cold]
+    pub(super) fn read_foreign(
+        self,
+        message: &mut Message,
+        visit: Visit<'_>,
+    ) -> Result<(), Refusal> {
+        let sent = std::mem::replace(&mut message.received, Received::Absent);
+        let refusal = foreign::refusal(sent.json().unwrap_or_default(), &mut |inner| {
+            let mut is_foreign = false;
+            message.received = Received::Text(inner.to_owned());
+            drop(self.read_as_it_is(message, &mut |reader| {
+                let has_value = visit(reader);
+                is_foreign = reader.has_foreign_content();
+                has_value
+            }));
+            is_foreign
+        });
+
+        message.received = sent;
+        match refusal {
+            Some(error) => Err(Refusal::Foreign(error)),
+            None => self.read(message, visit),
+        }
     }
 
     #[cold]

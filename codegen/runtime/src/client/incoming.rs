@@ -374,25 +374,28 @@ impl Incoming {
         }
 
         let mut is_foreign = false;
-        let visit = &mut |reader: &mut Reader<'_>| {
+        let observed = &mut |reader: &mut Reader<'_>| {
             reader.call = Some(call);
             let has_value = visit(reader);
-            is_foreign = reader.has_foreign_content();
+            is_foreign = reader.has_foreign_content() && !reader.is_page;
             has_value
         };
         let Self { side, spec, head, body, limit, message } = self;
         let decoding = Decoding { side: *side, spec, head, body, mode, limit: *limit };
-        let outcome = decoding.read(message, visit);
-        if is_foreign && outcome.is_ok() {
-            call.warn_of_foreign_object();
+        decoding.read(message, observed)?;
+        if is_foreign && *side == Side::Response {
+            return decoding.read_foreign(message, visit);
         }
-        outcome
+        Ok(())
     }
 
     #[cold]
     fn explain(mut self, refusal: Refusal, mode: Mode, visit: Visit<'_>) -> Cause {
         let faults = match refusal {
             Refusal::Invalid(faults) => faults,
+            Refusal::Foreign(error) => {
+                return self.failure(Faults { fields: Vec::new(), content: Some(error) }, None);
+            }
             Refusal::TooLarge(exceeded) => return too_large(self.head, exceeded, self.body),
         };
 

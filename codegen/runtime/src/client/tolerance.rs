@@ -58,14 +58,15 @@ pub enum Tolerance {
     /// | a web page without `Content-Disposition`, like a proxy's login page | `Undocumented` |
     /// | `application/problem+json` or `application/problem+xml` | `Undocumented` |
     /// | a file or JSON Lines labeled `text/html`, without `Content-Disposition` | buffered first |
+    /// | a JSON object for a file such as a PDF, without `Content-Disposition` | `Undocumented` |
     /// | a body and media type that fit the `default` error | that error |
     /// | a form or event stream that doesn't look like one | `Undocumented` |
     /// | an event stream with a different media type | delivered only once it has ended |
     /// | `application/json; version=3`, if the status only lists other versions | `Undocumented` |
     ///
-    /// In the `text/html` case, the body is buffered to check that it isn't a web page, so
-    /// `with_body_limit` applies. An event stream with a different media type must end within the
-    /// timeout.
+    /// To rule out a web page or a JSON object, a file with such a label is buffered, so
+    /// `with_body_limit` applies. A media range and `application/octet-stream` accept JSON. An event
+    /// stream with a different media type must end within the timeout.
     #[doc(alias = "Lenient")]
     Tolerant,
 }

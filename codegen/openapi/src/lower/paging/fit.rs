@@ -123,6 +123,7 @@ impl Trial<'_> {
         Ok(Paging {
             rule: self.number,
             end: rule.end.map(Into::into),
+            success_code: rule.success_code.clone(),
             required_query: required_query.map(|one| one.name.wire.clone()).collect(),
             style,
             items,

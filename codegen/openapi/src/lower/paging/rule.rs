@@ -35,6 +35,8 @@ pub struct PageRule {
     pub(super) page_count: Option<String>,
     pub(super) limit: Option<String>,
     pub(super) end: Option<End>,
+    #[serde(default, deserialize_with = "code")]
+    pub(super) success_code: Option<String>,
     #[serde(
         rename = "tag",
         default,
@@ -95,6 +97,19 @@ fn names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::E
     })
 }
 
+fn code<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged, expecting = "expected an integer or a string")]
+    enum Code {
+        Number(i64),
+        Text(String),
+    }
+    Ok(Option::deserialize(deserializer)?.map(|code| match code {
+        Code::Number(number) => number.to_string(),
+        Code::Text(text) => text,
+    }))
+}
+
 impl PageRule {
     fn new(style: Style) -> Self {
         Self {
@@ -111,6 +126,7 @@ impl PageRule {
             page_count: None,
             limit: None,
             end: None,
+            success_code: None,
             tags: Vec::new(),
             operations: Vec::new(),
             except: Vec::new(),
@@ -225,6 +241,12 @@ impl PageRule {
     /// Ends the list when a page returns the same cursor or URL that was used to request it.
     pub fn ends_with_repeated_cursor(self) -> Self {
         Self { end: Some(End::RepeatedCursor), ..self }
+    }
+
+    /// Names the result code with which the API reports success, such as `1000` in
+    /// `{"code":1000}`. Otherwise, a page that has this code and omits its array is an error.
+    pub fn success_code(self, code: impl std::fmt::Display) -> Self {
+        Self { success_code: Some(code.to_string()), ..self }
     }
 
     /// Limits the rule to operations with this tag. Additional calls extend the selection.

@@ -8,8 +8,9 @@ use std::collections::BTreeSet;
 use super::rule::Paging;
 use crate::client::Client;
 use crate::client::incoming::{Arrived, ExpectedResponses, arrived};
-use crate::client::server_message::one_line;
-use crate::json::decoding::failure::{RESULT_CODES, failure_property, has_content};
+use crate::json::decoding::failure::{
+    FailureSign, Grade, RESULT_CODES, grade, has_content, is_success_code, unquoted,
+};
 use crate::json::{Json, JsonObject, Kind, Mode, Value};
 use crate::message::body::Body;
 use crate::message::{Read, Reader, Response};
@@ -18,10 +19,6 @@ use http::HeaderMap;
 
 /// Arrays that accompany a list, also an empty one. The generator has the same names.
 const REMARKS: &[&str] = &["errors", "warnings", "links", "schemas"];
-/// The result codes of APIs that capitalize their properties, such as Alibaba Cloud's.
-const CAPITALIZED_CODES: [&str; 3] = ["Code", "ErrorCode", "StatusCode"];
-/// The values of `status` that report a failure, in any letter case.
-const FAILURE_WORDS: [&str; 4] = ["error", "fail", "failed", "failure"];
 /// The most arrays of a response that are examined, since each needs a decoding of the response.
 const MOST_LISTS: usize = 16;
 
@@ -117,81 +114,44 @@ pub(super) fn filled_lists(root: Value<'_>) -> Vec<FilledList<'_>> {
     lists
 }
 
-/// A property of a response whose value usually reports a failure, such as `"code": 500`.
-#[derive(PartialEq, Eq)]
-pub(super) struct FailureSign {
-    pub(super) name: &'static str,
-    /// The number or the word, without quotes.
-    pub(super) value: String,
-    /// True for a `status` such as `"failed"`, which may also be the state of what is listed.
-    pub(super) is_word: bool,
+/// The signs of failure in a response, except for those that the rule explains.
+pub(super) fn page_signs(root: Value<'_>, paging: &Paging) -> impl Iterator<Item = FailureSign> {
+    root.failure_signs().filter(|sign| {
+        let is_success = sign.code.is_some() && sign.code.as_deref() == paging.success_code;
+        !is_success && !paging.reads_property(sign.name)
+    })
 }
 
-/// The signs of failure among a response's top-level properties that the rule doesn't read.
-pub(super) fn failure_signs(root: Value<'_>, paging: &Paging) -> Vec<FailureSign> {
-    let sign = |name: &'static str| {
-        let value = root.get(name).filter(|_| !paging.reads_property(name))?;
-        let value = value.tape.raw(value.node).trim_matches('"');
-        // `"00501"` is a postal code, and `"+420"` a calling code.
-        let is_code =
-            !value.starts_with(['0', '+']) && matches!(value.parse::<i64>(), Ok(..0 | 400..600));
-        let is_word =
-            name == "status" && FAILURE_WORDS.iter().any(|word| value.eq_ignore_ascii_case(word));
-        (is_code || is_word).then(|| FailureSign { name, value: value.to_owned(), is_word })
-    };
-    RESULT_CODES.into_iter().chain(CAPITALIZED_CODES).filter_map(sign).collect()
-}
-
-/// Checks that a response without items reports no failure. `usual` are the signs that the previous
-/// page had too. The error completes the sentence "the response …".
-pub(super) fn check_empty_page(
-    root: Value<'_>,
-    paging: &Paging,
-    success_code: Option<&str>,
-    usual: &[FailureSign],
-) -> Result<(), String> {
-    // APIs write success as 0, 1, 200 or `"OK"`, so only a page with items shows which it is.
-    let code = result_code(root, paging);
-    if success_code.is_some_and(|success| success != code) {
-        let shown = if code.is_empty() { code } else { format!(": {}", one_line(&code, 60)) };
-        return Err(format!(
-            "has no items, and a different result code from the page before it{shown}"
-        ));
-    }
-
-    // The objects on the way to the array.
+/// Checks that no object between a response and its array reports a failure. The error completes
+/// the sentence "the response …".
+pub(super) fn check_nested_objects(root: Value<'_>, paging: &Paging) -> Result<(), String> {
     let mut object = Some(root);
     for name in paging.items {
         let Some(outer) = object.filter(|outer| !outer.is_null()) else { break };
         if outer.kind() != Kind::Object {
             return Err("has no array of items".to_owned());
         }
-        let is_usual = |property: &str| {
-            outer.node == root.node && usual.iter().any(|sign| sign.name == property)
-        };
-        if let Some(property) = failure_property(outer, name).filter(|found| !is_usual(found)) {
-            return Err(format!("has no items, and reports a failure in `{property}`"));
+        if outer.node != root.node
+            && let Some(sign) = outer.nested_failure_signs().find(|sign| sign.name != *name)
+        {
+            return Err(format!("has no items, and {sign}"));
         }
         object = outer.get(name);
     }
     Ok(())
 }
 
-/// The JSON of the property that has the result of a call. It is empty for all that are plainly a
-/// success: none, 0, and 200 to 299.
+/// The result of a call, without its quotes. It is empty for all that are plainly a success: none,
+/// 0, and 200 to 299.
 pub(super) fn result_code(root: Value<'_>, paging: &Paging) -> String {
     let found =
         RESULT_CODES.into_iter().filter(|name| !paging.reads_property(name)).find_map(|name| {
             let value = root.get(name).filter(|value| has_content(*value))?;
-            let code = value.tape.raw(value.node);
-            let is_success = matches!(code.trim_matches('"').parse::<u16>(), Ok(0 | 200..300));
             // `status` often is the state of what is listed, which may change between pages.
-            let is_result = name != "status"
-                || code == r#""fail""#
-                || code.parse::<u16>().is_ok_and(|status| status >= 400);
-            (is_result && !is_success).then(|| code.to_owned())
+            let is_result = name != "status" || grade(name, value) >= Some(Grade::Likely);
+            Some(unquoted(value)).filter(|code| is_result && !is_success_code(code))
         });
-    found.unwrap_or_default()
+    found.unwrap_or_default().to_owned()
 }
 
 /// Checks that a response without the array has something in common with a page.

@@ -68,6 +68,7 @@ pub struct Paging {
     pub(super) page_count: Option<Path>,
     pub(super) limit: Option<PageInput>,
     pub(super) end: Option<End>,
+    pub(super) success_code: Option<&'static str>,
     pub(super) required_query: &'static [&'static str],
     pub(super) accept: Option<&'static str>,
 }
@@ -84,6 +85,7 @@ impl Paging {
             page_count: None,
             limit: None,
             end: None,
+            success_code: None,
             required_query: &[],
             accept: None,
         }
@@ -193,6 +195,11 @@ impl Paging {
     /// Ends the list at a page that has the cursor or the URL by which it was requested.
     pub fn ends_with_repeated_cursor(self) -> Self {
         Self { end: Some(End::RepeatedCursor), ..self }
+    }
+
+    /// Names a result code that doesn't report a failure, although it looks like one.
+    pub fn success_code(self, code: &'static str) -> Self {
+        Self { success_code: Some(code), ..self }
     }
 
     /// Names the query parameters that are repeated if the URL of the next page lacks them.

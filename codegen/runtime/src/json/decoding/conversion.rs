@@ -4,7 +4,7 @@
 //! reads whatever [`Mode::Tolerant`] reads, in the same way and at the same cost. None applies in a
 //! union, where a value's type tells the variants apart.
 
-use super::failure::{failure_property, has_failure_code};
+use super::failure::{FailureSign, Grade};
 use crate::json::scan::number_len;
 use crate::json::{Kind, Mode, Value, error_text};
 use counterpart_formats::decimal::Decimal;
@@ -68,10 +68,12 @@ impl<'t> Value<'t> {
 
     /// Returns the empty list or map for a required property that this object omits.
     #[cold]
-    pub(super) fn omitted<T>(self, name: &str, read: fn(Value<'_>) -> Option<T>) -> Option<T> {
-        // In a nested object, a code is data, such as the status of a logged request.
-        let has_failed =
-            || failure_property(self, name).is_some() || self.node == 0 && has_failure_code(self);
+    pub(super) fn omitted<T>(self, read: fn(Value<'_>) -> Option<T>) -> Option<T> {
+        let is_likely = |sign: FailureSign| sign.grade >= Grade::Likely;
+        let has_failed = || match self.node {
+            0 => self.failure_signs().any(is_likely),
+            _ => self.nested_failure_signs().any(is_likely),
+        };
         if !self.begin_conversion() || has_failed() {
             return None;
         }

@@ -4,6 +4,7 @@ use crate::json::decoding::meter::AnyMeter;
 use crate::json::{DecodeError, Kind, Mode, Value, error_text};
 use crate::message::body::BodyError;
 use crate::message::call_name::CallName;
+use crate::message::foreign;
 use std::cell::Cell;
 
 /// Decodes the items of a stream.
@@ -36,11 +37,15 @@ impl<T> ReadItem<T> {
             item
         };
         let item = self.mode.read_metered(json, read, meter);
-        if is_foreign.get()
-            && item.is_ok()
-            && let Some(call) = self.call
-        {
-            call.warn_of_foreign_object();
+        if is_foreign.get() && item.is_ok() && self.call.is_some() {
+            let is_foreign = &mut |inner: &str| {
+                is_foreign.set(false);
+                drop(self.mode.read_metered(inner.as_bytes(), read, meter));
+                is_foreign.get()
+            };
+            if let Some(error) = foreign::refusal(json, is_foreign) {
+                return Err(BodyError::Decode(error));
+            }
         }
         item.map_err(|error| self.explain(error, json, meter))
     }

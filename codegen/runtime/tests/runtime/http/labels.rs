@@ -142,6 +142,32 @@ async fn an_error_or_an_unlisted_status_is_not_taken_for_a_file() {
 }
 
 #[tokio::test]
+async fn a_json_object_is_only_a_file_if_the_contract_or_a_disposition_allows_it() {
+    responses! {
+        pub enum AnyFile {
+            200 Ok(Body) = bytes("application/octet-stream"),
+        }
+    }
+    responses! {
+        pub enum Image {
+            200 Ok(Body) = bytes("image/*"),
+        }
+    }
+
+    let mut reply = Reply::labelled("application/json; charset=utf-8", br#"{"message":"a"}"#);
+    assert_eq!(reply.shown::<Report>().await, ["undocumented"; 2]);
+    for [_, tolerant] in [reply.shown::<AnyFile>().await, reply.shown::<Image>().await] {
+        assert!(tolerant.starts_with("Ok("), "{tolerant}");
+    }
+
+    reply.headers.push(("content-disposition", b"attachment"));
+    for reply in [reply, Reply::labelled("application/json", b"%PDF")] {
+        let Report::Ok(body) = reply.read::<_, RunError>(Tolerance::Tolerant, 99).await.unwrap();
+        assert_eq!(body.bytes(99).await.unwrap(), reply.body);
+    }
+}
+
+#[tokio::test]
 async fn a_web_page_or_a_problem_is_not_taken_for_the_only_body() {
     const PAGE: &[u8] = b"<!-- proxy -->\n<HTML lang=en>Sign in</HTML>";
     for (label, body) in [

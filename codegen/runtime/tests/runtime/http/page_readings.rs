@@ -308,6 +308,12 @@ async fn items_with_similar_tokens_are_not_repetitions() {
 }
 
 #[tokio::test]
+async fn a_pager_judges_a_page_without_declared_properties_itself() {
+    let first = r#"{"items": [{"id": 1, "name": "a"}], "next": "c"}"#;
+    assert_stops(Rule::Cursor, [first, r#"{"error": "down"}"#], PageErrorKind::NotAPage).await;
+}
+
+#[tokio::test]
 async fn a_repairable_page_does_not_hide_an_undeclared_list() {
     let first = r#"{"items": [{"id": 1, "name": "a"}], "next": "c"}"#;
     let second = r#"{"total": 2, "total": 2, "rows": [{"id": 2}]}"#;

@@ -129,10 +129,12 @@ fn a_first_page_fails_by_its_code_or_status() {
         (json!({ "status": "FAILURE", "data": { "list": null } }), false),
         (json!({ "status": "failed", "data": { "list": [] } }), true),
         (json!({ "status": "OK" }), true),
-        (json!({ "code": 1, "data": {} }), true),
-        (json!({ "code": 399 }), true),
-        (json!({ "code": 600 }), true),
-        (json!({ "code": "20000" }), true),
+        (json!({ "code": 7, "msg": "denied" }), false),
+        (json!({ "code": 1, "data": {} }), false),
+        (json!({ "code": "20000" }), false),
+        (json!({ "code": 1, "data": { "list": [] } }), true),
+        (json!({ "code": 600, "data": { "list": [] } }), true),
+        (json!({ "data": { "success": false, "list": [] } }), false),
         (json!({ "code": "00501", "data": { "list": [] } }), true),
         (json!({ "code": "+420", "data": { "list": [] } }), true),
         (json!({ "Code": "200", "data": {} }), true),
@@ -145,6 +147,17 @@ fn a_first_page_fails_by_its_code_or_status() {
     let error = read(rule(), &[json!({ "code": 500, "data": {} })]).unwrap_err();
     assert!(error.to_string().ends_with("reports a failure in `code`: 500"), "{error}");
     assert!(is_list(by_cursor().total(&["code"]), &[json!({ "code": -1 })]));
+}
+
+#[test]
+fn a_rule_can_name_the_code_of_a_success() {
+    let error = read(by_cursor(), &[json!({ "code": 1000 })]).unwrap_err();
+    assert!(error.to_string().contains("set `success-code`"), "{error}");
+
+    for (code, is_page) in [(json!(1000), true), (json!("1000"), true), (json!(1001), false)] {
+        let page = json!({ "code": code });
+        assert_eq!(is_list(by_cursor().success_code("1000"), &[page]), is_page, "{code}");
+    }
 }
 
 #[test]

@@ -1,19 +1,15 @@
 //! The values that clients read from responses.
 
 use std::fmt::Display;
-use std::io;
-use std::sync::{Arc, Mutex};
 
 use counterpart::client::Tolerance;
 use counterpart::{Encode, Events, decode, decode_tolerantly, encode_to_string};
-use counterpart_build::Sides;
 use futures_util::StreamExt;
-use tracing::subscriber::NoSubscriber;
 
 use super::generated::client::Client;
 use super::generated::operations::GetCountedResponse;
 use super::generated::types::{GetPaymentOk, Stock, Tagged};
-use super::{Outcome, Sent, check, check_warnings, json, outcome, sent};
+use super::{Outcome, Sent, check, json, outcome, sent};
 
 fn events(text: &str) -> Sent {
     sent(200, "text/event-stream", format!("{text}\n\n"))
@@ -319,24 +315,6 @@ async fn a_json_string_in_an_event_loses_its_quotes() {
     check(async |client| data_of(client.watch_notes().await).await, &rows).await;
 }
 
-#[test]
-fn a_server_is_warned_that_it_sends_no_quotes() {
-    let paths = |data: &str| {
-        let content =
-            format!("text/event-stream: {{ itemSchema: {{ properties: {{ data: {data} }} }} }}");
-        let responses = format!("'200': {{ description: Words., content: {{ {content} }} }}");
-        format!(
-            "paths: {{ /words: {{ get: {{ operationId: watch, responses: {{ {responses} }} }} }} }}"
-        )
-    };
-    let quoted = paths("{ contentMediaType: application/json, contentSchema: { type: string } }");
-    let repaired = paths("{ contentMediaType: application/json }");
-    let text = paths("{ type: string }");
-
-    check_warnings(Sides::Server, &[(&quoted, &["CP1559"]), (&repaired, &[]), (&text, &[])]);
-    check_warnings(Sides::Client, &[(&quoted, &[])]);
-}
-
 #[tokio::test]
 async fn a_discriminator_in_another_letter_case_breaks_a_tie() {
     let rows = [
@@ -371,52 +349,17 @@ async fn an_object_header_may_be_json() {
     check(call, &rows).await;
 }
 
-#[derive(Clone, Default)]
-struct Log(Arc<Mutex<Vec<u8>>>);
-
-impl Log {
-    fn take(&self) -> String {
-        String::from_utf8(std::mem::take(&mut self.0.lock().unwrap())).unwrap()
-    }
-}
-
-impl io::Write for Log {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.lock().unwrap().write(bytes)
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
 #[tokio::test]
-async fn an_object_without_any_declared_property_is_logged_once() {
-    let log = Log::default();
-    let writer = log.clone();
-    // With a single subscriber, `tracing` lets another test's thread disable the message.
-    let _second = tracing::Dispatch::new(NoSubscriber::new());
-    let subscriber = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN);
-    let _guard =
-        tracing::subscriber::set_default(subscriber.with_writer(move || writer.clone()).finish());
+async fn an_envelope_is_no_empty_result() {
+    let envelope = r#"{"data":{"name":"north"}}"#;
+    let rows = [
+        (json(r#"{"new":1}"#), Ok("{}")),
+        (json(envelope), Err("wraps an object")),
+        (json(r#"{"error":"quota exceeded"}"#), Err("reports a failure in `error`")),
+    ];
+    check(async |client| outcome(client.get_enveloped().await), &rows).await;
 
-    let envelope = r#"{"secret":{"name":"north"}}"#;
-    for body in ["{}", r#"{"name":null,"secret":1}"#, r#"{"secret":1,"stock":4}"#] {
-        Client::new(json(body)).get_enveloped().await.unwrap();
-    }
+    // These types declare no property that could be missing.
     Client::new(json(envelope)).get_empty().await.unwrap();
     Client::new(json(envelope)).get_bare().await.unwrap();
-    Client::new(json(&format!("[{envelope}]"))).get_items().await.unwrap();
-    assert_eq!(log.take(), "");
-
-    for _ in 0..2 {
-        let item = Client::new(json(envelope)).get_enveloped().await.unwrap();
-        assert_eq!(encode_to_string(&item), "{}");
-        let wrapped = Client::new(events(r#"data: {"secret":4}"#)).watch_wrapper().await;
-        assert_eq!(data_of(wrapped).await.unwrap(), "[{}]");
-    }
-    let text = log.take();
-    let [body, event] = text.lines().collect::<Vec<_>>()[..] else { panic!("{text}") };
-    assert!(body.contains("GetEnveloped") && event.contains("WatchWrapper"), "{text}");
-    assert!(body.contains("counterpart conform") && !text.contains("secret"), "{text}");
 }

@@ -252,7 +252,7 @@ impl<'t> Members<'t> {
         name: &'static str,
         read: fn(Value<'_>) -> Option<T>,
     ) -> Option<T> {
-        let empty = if self.end == 0 { None } else { self.object.omitted(name, read) };
+        let empty = if self.end == 0 { None } else { self.object.omitted(read) };
         match empty {
             Some(_) => self.omitted = Some(name),
             None => self.note_missing(name),

@@ -39,7 +39,7 @@ pub(crate) fn webhook_files(api: &Modules<'_>, siblings: &[File]) -> Vec<File> {
                    calls them."
                     .to_owned(),
             next_to: options.sides.server().then_some(api),
-            leniency: leniency(options),
+            receiver_leniency: Some(leniency(options)),
         };
         // The command writes no handlers for a receiver, so its outline is not kept.
         files.extend(server::module_files(received, &modules, &module, &mut Outline::default()));

@@ -104,9 +104,9 @@ pub(crate) struct ServerModule<'m> {
     pub lead: String,
     /// The modules of another server in the same crate.
     pub next_to: Option<&'m Modules<'m>>,
-    /// A call that makes the service accept more than the contract allows, such as
-    /// `.read_as_client()`. Can be empty.
-    pub leniency: &'static str,
+    /// Set for the webhook receiver: a call that makes its service accept more than the contract
+    /// allows, such as `.read_as_client()`. The call can be empty.
+    pub receiver_leniency: Option<&'static str>,
 }
 
 /// Returns `server.rs` and its submodules.
@@ -123,7 +123,7 @@ pub(crate) fn server_files(
     module_files(
         contract,
         modules,
-        &ServerModule { name: "server", lead, next_to: None, leniency: "" },
+        &ServerModule { name: "server", lead, next_to: None, receiver_leniency: None },
         outline,
     )
 }
@@ -158,7 +158,7 @@ pub(crate) fn module_files(
         service::print_service_trait(modules, 0, root, &mut scope, &mut sheet);
     }
     print_policy_traits(root, &mut scope, &mut sheet);
-    router::print_router(modules, module.leniency, &mut scope, &mut sheet);
+    router::print_router(modules, module.receiver_leniency, &mut scope, &mut sheet);
     problem::print_problem_bodies(root, module.next_to, &mut scope, &mut sheet);
 
     files.iter_mut().for_each(|file| file.path = format!("{}/{}", module.name, file.path));

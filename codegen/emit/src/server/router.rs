@@ -13,6 +13,9 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::joined;
 use crate::print::{NO_WRAP, Sheet, template};
 
+/// The state of a webhook router's service. It's qualified, so that no trait's name can shadow it.
+const NEEDS_SIGNATURE_CHECK: &str = "::counterpart::server::NeedsSignatureCheck";
+
 /// A description of the generated router, for code that constructs one.
 #[derive(Debug)]
 pub struct RouterOutline {
@@ -46,7 +49,7 @@ pub fn router_outline(contract: &Contract) -> RouterOutline {
 
 pub(super) fn print_router(
     modules: &Modules<'_>,
-    leniency: &str,
+    receiver_leniency: Option<&str>,
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
@@ -77,8 +80,8 @@ pub(super) fn print_router(
             sheet.line(format!("pub {name}: {ty},"));
         },
         inherent_impl => print_impl(&router, &fields, sheet, |sheet| {
-            print_into_service(modules, leniency, scope, sheet);
-            print_map_error(scope, sheet);
+            print_into_service(modules, receiver_leniency, scope, sheet);
+            print_map_error(receiver_leniency.map(|_| NEEDS_SIGNATURE_CHECK), scope, sheet);
             print_with_authenticator(&fields, contract, sheet);
         }),
         shared_impl => if has_shared(&fields) {
@@ -102,28 +105,43 @@ fn service_bound(service: &Service, modules: &Modules<'_>) -> String {
 
 fn print_into_service(
     modules: &Modules<'_>,
-    leniency: &str,
+    receiver_leniency: Option<&str>,
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
     scope.module(&format!("{}::surface", modules.root(1)), "SURFACE");
     let service = scope.server_item("Service");
 
+    if let Some(leniency) = receiver_leniency {
+        template!(
+            sheet,
+            "
+            /// Converts the router into a service. To serve it, pass it to a `Receiver`, and choose
+            /// whether that verifies signatures.
+            pub fn into_service(self) -> {service}<{NEEDS_SIGNATURE_CHECK}> {{
+                {service}::new(&SURFACE, self){leniency}.for_webhooks(){NO_WRAP}
+            }}
+            "
+        );
+        return;
+    }
     template!(
         sheet,
         "
         /// Converts the router into a tower service, which you can also turn into an
         /// `axum::Router`.
         pub fn into_service(self) -> {service} {{
-            {service}::new(&SURFACE, self){leniency}{NO_WRAP}
+            {service}::new(&SURFACE, self){NO_WRAP}
         }}
         "
     );
 }
 
-fn print_map_error(scope: &mut Scope<'_>, sheet: &mut Sheet) {
+/// `state` is the type argument of the service, if it has one.
+fn print_map_error(state: Option<&str>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let problem = problem_name(scope.contract);
     let mapped_router = scope.server_item("MappedRouter");
+    let arguments = joined([problem.as_str()].into_iter().chain(state).map(str::to_owned));
 
     sheet.blank();
     template!(
@@ -137,7 +155,7 @@ fn print_map_error(scope: &mut Scope<'_>, sheet: &mut Sheet) {
         pub fn map_error<E: ::std::error::Error + 'static>(
             self,
             map: impl Fn(&E) -> Option<{problem}> + Send + Sync + 'static,
-        ) -> {mapped_router}<{problem}> {{
+        ) -> {mapped_router}<{arguments}> {{
             {mapped_router}::new(self.into_service()).map_error(map)
         }}
         "

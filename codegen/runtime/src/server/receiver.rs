@@ -1,6 +1,8 @@
 //! The service of webhooks at a URL that the subscriber has chosen.
 
-use super::access::signature::{SignatureCheck, inspect, with_raw_body, wrong_signature};
+use super::access::signature::{
+    NeedsSignatureCheck, SignatureCheck, inspect, with_raw_body, wrong_signature,
+};
 use super::refusals::rejection::Rejection;
 use super::refusals::response_text;
 use super::service::Service;
@@ -13,6 +15,7 @@ use axum::response::Response;
 use http::request::Parts;
 use std::convert::Infallible;
 use std::fmt;
+use std::marker::PhantomData;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
@@ -27,15 +30,16 @@ pub(super) struct SelectedPath(pub(super) &'static str);
 /// Receives webhooks at any path, and dispatches them to the service built from a generated
 /// `webhooks::receiver::Router`.
 ///
-/// This is a tower service that you can mount with `axum::Router::route_service`. You can also
-/// convert it into a router that serves it at every path.
+/// Once you've [chosen whether it verifies signatures](NeedsSignatureCheck), this is a tower service
+/// that you can mount with `axum::Router::route_service`. You can also convert it into a router that
+/// serves it at every path.
 ///
 /// ```
-/// # use counterpart::server::Service;
+/// # use counterpart::server::{NeedsSignatureCheck, Service};
 /// use counterpart::webhooks::Receiver;
 /// # fn verify(_: &[u8], _: &str) -> bool { false }
 ///
-/// fn app(service: Service) -> axum::Router {
+/// fn app(service: Service<NeedsSignatureCheck>) -> axum::Router {
 ///     let receiver = Receiver::select(service, |request| request.property("type")).with_signature_check(|request| {
 ///         request.header("x-signature").is_some_and(|signature| verify(request.body(), signature))
 ///     });
@@ -49,10 +53,11 @@ pub(super) struct SelectedPath(pub(super) &'static str);
 /// You can also use the webhook service without a `Receiver`. Each webhook is then served under its
 /// name, such as `/order.paid`.
 #[derive(Clone)]
-pub struct Receiver {
+pub struct Receiver<S = ()> {
     service: Service,
     choice: Choice,
     check: Option<Arc<SignatureCheck>>,
+    state: PhantomData<S>,
 }
 
 #[derive(Clone)]
@@ -62,11 +67,11 @@ enum Choice {
     Selected(Arc<Selector>),
 }
 
-impl Receiver {
+impl Receiver<NeedsSignatureCheck> {
     /// Creates a receiver for the single webhook whose request type is `Q`:
     /// `Receiver::one::<OrderPaidRequest>(service)`.
-    pub fn one<Q: message::Request>(service: Service) -> Self {
-        Self { service, choice: Choice::One(Q::SPEC.path), check: None }
+    pub fn one<Q: message::Request>(service: Service<impl Sized>) -> Self {
+        Self::new(service.into_state(), Choice::One(Q::SPEC.path))
     }
 
     /// Creates a receiver for all of the service's webhooks. `name` must return either the
@@ -74,10 +79,10 @@ impl Receiver {
     ///
     /// Unknown webhooks get a 404, which you can customize with [`Service::on_refusal`].
     pub fn select(
-        service: Service,
+        service: Service<impl Sized>,
         name: impl Fn(&RawRequest<'_>) -> Option<String> + Send + Sync + 'static,
     ) -> Self {
-        Self { service, choice: Choice::Selected(Arc::new(name)), check: None }
+        Self::new(service.into_state(), Choice::Selected(Arc::new(name)))
     }
 
     /// Verifies each request's signature before anything is parsed. If `is_valid` returns `false`,
@@ -89,10 +94,25 @@ impl Receiver {
     pub fn with_signature_check(
         self,
         is_valid: impl Fn(&RawRequest<'_>) -> bool + Send + Sync + 'static,
-    ) -> Self {
-        Self { check: Some(Arc::new(is_valid)), ..self }
+    ) -> Receiver {
+        Receiver { check: Some(Arc::new(is_valid)), ..self.without_signature_check() }
     }
 
+    /// Accepts requests without verifying any signatures. Use this if the sender doesn't sign them,
+    /// or if a layer verifies them.
+    #[must_use]
+    pub fn without_signature_check(self) -> Receiver {
+        Receiver::new(self.service, self.choice)
+    }
+}
+
+impl<S> Receiver<S> {
+    fn new(service: Service, choice: Choice) -> Self {
+        Self { service, choice, check: None, state: PhantomData }
+    }
+}
+
+impl Receiver {
     async fn receive(self, request: Request) -> Result<Response, Infallible> {
         let (mut parts, body) = request.into_parts();
         let admitted = async {
@@ -189,7 +209,7 @@ impl From<Receiver> for axum::Router {
     }
 }
 
-impl fmt::Debug for Receiver {
+impl<S> fmt::Debug for Receiver<S> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut fields = f.debug_struct("Receiver");
         fields

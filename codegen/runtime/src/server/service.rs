@@ -33,6 +33,7 @@ use http::request::Parts;
 use http::{Method, Request, Response, StatusCode, Uri, Version};
 use std::convert::Infallible;
 use std::fmt;
+use std::marker::PhantomData;
 use std::panic::Location;
 use std::pin::Pin;
 use std::sync::atomic::AtomicBool;
@@ -69,9 +70,13 @@ pub(super) struct Inner {
 /// An operation's responses carry its `&'static `[`Operation`](super::Operation) as an extension,
 /// and problems with a code also carry a [`ProblemCode`]. Layers can use these to count responses
 /// without parsing bodies.
+///
+/// A webhook router returns a `Service<`[`NeedsSignatureCheck`](super::NeedsSignatureCheck)`>`,
+/// which can't be served yet.
 #[derive(Clone)]
-pub struct Service {
+pub struct Service<S = ()> {
     pub(super) inner: Arc<Inner>,
+    state: PhantomData<S>,
 }
 
 impl Service {
@@ -104,7 +109,13 @@ impl Service {
             layers,
             on_refusal,
         };
-        Self { inner: Arc::new(inner) }
+        Self { inner: Arc::new(inner), state: PhantomData }
+    }
+}
+
+impl<S> Service<S> {
+    pub(super) fn into_state<T>(self) -> Service<T> {
+        Service { inner: self.inner, state: PhantomData }
     }
 
     /// Accepts these unambiguous deviations from the document, which real clients send:
@@ -319,17 +330,13 @@ impl Service {
     fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
         let mut inner = Arc::unwrap_or_clone(self.inner);
         change(&mut inner);
-        Self { inner: Arc::new(inner) }
+        Self { inner: Arc::new(inner), state: PhantomData }
     }
 
     /// Builds the contract's response for an error outside of any operation. This is useful in
     /// layers, for example to reject requests while the server is overloaded.
     pub fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.inner.error_context(None, path, "").response(Rejection::service(error, detail))
-    }
-
-    fn is_same(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.inner, &other.inner)
     }
 
     /// Returns the service's current options.
@@ -340,6 +347,12 @@ impl Service {
     /// Returns a description of the contract.
     pub fn surface(&self) -> &'static Surface {
         self.inner.surface
+    }
+}
+
+impl Service {
+    fn is_same(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.inner, &other.inner)
     }
 
     /// Returns `true` if a request would be routed to a pass-through operation. Servers use this to
@@ -742,7 +755,7 @@ impl tower_service::Service<Request<Body>> for Service {
     }
 }
 
-impl fmt::Debug for Service {
+impl<S> fmt::Debug for Service<S> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Service({} {})", self.inner.surface.contract, self.inner.surface.version)
     }

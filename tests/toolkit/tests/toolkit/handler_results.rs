@@ -398,7 +398,8 @@ async fn a_receiver_of_webhooks_maps_errors() {
     }
 
     let router = Router { webhooks: Subscriber }.map_error(|_: &StoreError| Some(Problem::Gone));
-    let mut receiver = Receiver::one::<TicketClosedRequest>(router.into_service());
+    let mut receiver =
+        Receiver::one::<TicketClosedRequest>(router.into_service()).without_signature_check();
     for (case, status) in [("a", 204), ("missing", 410)] {
         let request = Request::post("/").header("content-type", "application/json");
         let request = request.body(Body::from(counterpart::encode(&reason(case)))).unwrap();

@@ -181,8 +181,10 @@ async fn no_handler_admits_a_caller_by_mistake() {
         server_only::server::Router::shared(Open).into_service(),
     ];
     let receivers = [
-        both::webhooks::receiver::Router::shared(Open).into_service(),
-        client_only::webhooks::receiver::Router::shared(Open).into_service(),
+        both::webhooks::receiver::Router::shared(Open).into_service().without_signature_check(),
+        client_only::webhooks::receiver::Router::shared(Open)
+            .into_service()
+            .without_signature_check(),
     ];
     for row in TABLE {
         for server in &servers {

@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex};
 use axum::http::Request;
 use counterpart::client::{ErrorKind, TestDouble, Tolerance, Transport};
 use counterpart::server::Call;
+use counterpart::server::NeedsSignatureCheck;
 use counterpart::webhooks::Receiver;
 use counterpart::{Body, Json, encode_to_string};
 use counterpart_build::{Build, Enums};
@@ -103,7 +104,8 @@ impl Webhooks for Inbox {
     }
 }
 
-async fn deliver(receiver: Receiver, body: &'static str) -> u16 {
+async fn deliver(receiver: Receiver<NeedsSignatureCheck>, body: &'static str) -> u16 {
+    let receiver = receiver.without_signature_check();
     let request = Request::post("/hooks")
         .header("content-type", "application/json")
         .body(Body::from(body))

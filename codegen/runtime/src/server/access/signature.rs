@@ -24,7 +24,32 @@ pub(crate) type SignatureCheck = dyn Fn(&RawRequest<'_>) -> bool + Send + Sync;
 #[derive(Clone)]
 pub(crate) struct RawBody(pub(crate) Bytes);
 
-impl Service {
+/// Marks a webhook [`Service`] or [`Receiver`](crate::webhooks::Receiver) that can't be served yet.
+///
+/// Anyone who knows a receiver's URL can send it a forged event, so call `with_signature_check`
+/// first. If the sender doesn't sign its requests, or a layer verifies them, call
+/// `without_signature_check` instead.
+///
+/// ```compile_fail,E0277
+/// # use counterpart::server::{NeedsSignatureCheck, Service};
+/// # use counterpart::webhooks::Receiver;
+/// fn app(service: Service<NeedsSignatureCheck>) -> axum::Router {
+///     let receiver = Receiver::select(service, |request| request.property("type"));
+///     axum::Router::new().route_service("/hooks", receiver)
+/// }
+/// ```
+#[derive(Debug, Clone, Copy)]
+pub enum NeedsSignatureCheck {}
+
+impl Service<NeedsSignatureCheck> {
+    /// Serves the webhooks without verifying any signatures.
+    #[must_use]
+    pub fn without_signature_check(self) -> Service {
+        self.into_state()
+    }
+}
+
+impl<S> Service<S> {
     /// Verifies request signatures for the selected operations, before checking credentials,
     /// parameters or bodies. If `is_valid` returns `false`, the server responds with 401. For
     /// webhooks, use a [`Receiver`](crate::webhooks::Receiver) instead.
@@ -50,11 +75,20 @@ impl Service {
         self,
         selects: impl Fn(&Operation) -> bool,
         is_valid: impl Fn(&RawRequest<'_>) -> bool + Send + Sync + 'static,
-    ) -> Self {
+    ) -> Service {
         let check: Arc<SignatureCheck> = Arc::new(is_valid);
-        self.with_layers(selects, |router| {
+        self.into_state().with_layers(selects, |router| {
             router.layer(from_fn_with_state(check.clone(), check_operation))
         })
+    }
+}
+
+impl Service {
+    /// Makes this the service of a webhook router.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_webhooks(self) -> Service<NeedsSignatureCheck> {
+        self.into_state()
     }
 
     /// Receives a whole body.

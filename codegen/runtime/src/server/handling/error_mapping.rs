@@ -22,15 +22,15 @@ use std::sync::Arc;
 /// A router that maps application errors to the contract's problem type `P`. Created by a generated
 /// router's `map_error` method.
 #[must_use = "`into_service` returns the service"]
-pub struct MappedRouter<P> {
-    service: Service,
+pub struct MappedRouter<P, S = ()> {
+    service: Service<S>,
     mappings: ErrorMappings,
     problem: PhantomData<fn() -> P>,
 }
 
-impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
+impl<P: Write + fmt::Display + 'static, S> MappedRouter<P, S> {
     #[doc(hidden)]
-    pub fn new(service: Service) -> Self {
+    pub fn new(service: Service<S>) -> Self {
         Self { service, mappings: ErrorMappings::default(), problem: PhantomData }
     }
 
@@ -109,12 +109,12 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
 
     /// Converts the router into a tower service, which can in turn be converted into an
     /// `axum::Router`.
-    pub fn into_service(self) -> Service {
+    pub fn into_service(self) -> Service<S> {
         self.service.with_error_mappings(&self.mappings)
     }
 }
 
-impl<P> fmt::Debug for MappedRouter<P> {
+impl<P, S> fmt::Debug for MappedRouter<P, S> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("MappedRouter").field(&self.service).finish()
     }

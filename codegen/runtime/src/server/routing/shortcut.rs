@@ -32,7 +32,8 @@ use tower_service::Service as _;
     message = "`serve` can't serve `{Self}`",
     label = "expected a `Service`, an `axum::Router` or a webhook `Receiver`",
     note = "call `into_service()` on a generated router, `with_state` on an axum router that needs \
-            state, or `axum::Router::from` on a custom type"
+            state, or `axum::Router::from` on a custom type",
+    note = "for webhooks, call `with_signature_check` or `without_signature_check`"
 )]
 pub trait Servable: Into<axum::Router> + sealed::Sealed {}
 

@@ -201,9 +201,12 @@ fn a_receiver_checks_the_signature_before_anything_else() {
 fn selected_operations_of_a_service_need_a_signature() {
     run(async {
         let inbox = Inbox::default();
-        let service =
-            inbox.service().with_signature_check(|operation| operation.id == "Sent", is_signed);
-        let receiver = axum::Router::from(Receiver::one::<SentRequest>(service.clone()));
+        let service = inbox
+            .service()
+            .for_webhooks()
+            .with_signature_check(|operation| operation.id == "Sent", is_signed);
+        let receiver = Receiver::one::<SentRequest>(service.clone()).without_signature_check();
+        let receiver = axum::Router::from(receiver);
         assert_eq!(status(&receiver, post("/order%20paid", "a", &[])).await, 401);
         let refused = service.send(post("/%73ent", "a", &["b"])).await.unwrap();
         assert_eq!(

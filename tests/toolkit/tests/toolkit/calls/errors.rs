@@ -132,7 +132,7 @@ async fn the_error_of_a_service_in_this_process_has_its_internal_cause() {
     }
 
     let service = Router { webhooks: Broken }.into_service();
-    let receiver = Receiver::one::<operations::DogAddedRequest>(service);
+    let receiver = Receiver::one::<operations::DogAddedRequest>(service).without_signature_check();
     let app = axum::Router::new().fallback_service(receiver);
     let sender = Sender::new(Subscriber::with_transport(app, "http://shop/hook"));
     let text = sender.dog_added(Dog::new("Rex")).await.unwrap_err().to_string();

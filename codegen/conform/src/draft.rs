@@ -108,7 +108,7 @@ impl<'c> Layout<'c> {
         {
             let is_required = part.presence == Presence::Required;
             let ty = match content_type(&part.content) {
-                Some(ty) if part.repeated => array_of(ty),
+                Some(ty) if part.repeated => array_of(ty, part.min_items, part.max_items),
                 Some(ty) => ty,
                 None if is_required => return None,
                 None => continue,
@@ -129,17 +129,17 @@ impl<'c> Layout<'c> {
 fn content_type(content: &Content) -> Option<Type> {
     match content {
         Content::Json(ty) | Content::Form { ty, .. } | Content::Text(ty) => Some(ty.clone()),
-        Content::JsonLines(ty) => Some(array_of(ty.clone())),
+        Content::JsonLines(ty) => Some(array_of(ty.clone(), None, None)),
         Content::Bytes | Content::Empty => Some(Type::Text(Text::default())),
         Content::Xml { .. } | Content::Multipart(_) | Content::EventStream(_) => None,
     }
 }
 
-fn array_of(items: Type) -> Type {
+fn array_of(items: Type, min_items: Option<u64>, max_items: Option<u64>) -> Type {
     Type::Array(Box::new(Array {
         items,
-        min_items: None,
-        max_items: None,
+        min_items,
+        max_items,
         unique: false,
         unique_by: Vec::new(),
     }))

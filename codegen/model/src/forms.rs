@@ -1,7 +1,24 @@
-//! Facts about types that decide how the fields of forms and the parts of multipart bodies are
-//! read.
+//! Facts about types that decide how parameters, form fields and multipart parts are read.
 
-use crate::{Content, Field, Literal, Part, Shape, Type, Types};
+use crate::{
+    Content, Field, HeaderField, Literal, OneWay, Parameter, Part, Place, Presence, Shape, Type,
+    Types,
+};
+
+impl Parameter {
+    /// Returns true if the parameter is required and nullable. Text has no `null`, so a missing
+    /// value stands for it.
+    pub fn is_null_if_missing(&self, types: &Types) -> bool {
+        self.place != Place::Path && is_required_nullable(types, &self.ty, &self.presence)
+    }
+}
+
+impl HeaderField {
+    /// Like [`Parameter::is_null_if_missing`], for a response header.
+    pub fn is_null_if_missing(&self, types: &Types) -> bool {
+        is_required_nullable(types, &self.ty, &self.presence)
+    }
+}
 
 impl Field {
     /// Returns true if the name has brackets, so that a list or an object would take its value
@@ -20,12 +37,35 @@ impl Field {
             .iter()
             .any(|member| member.name.wire == self.wire && is_never_empty(types, &member.ty))
     }
+
+    /// Like [`Parameter::is_null_if_missing`]. If `form` is a union, all variants must agree.
+    pub fn is_null_if_missing(&self, types: &Types, form: &Type) -> bool {
+        let variants = match shape(types, form) {
+            Some(Shape::Object(object)) => {
+                return object.members.iter().any(|member| {
+                    member.name.wire == self.wire
+                        && member.one_way != Some(OneWay::ReadOnly)
+                        && is_required_nullable(types, &member.ty, &member.presence)
+                });
+            }
+            Some(Shape::Tagged(union)) => &union.variants,
+            Some(Shape::Untagged(union)) => &union.variants,
+            _ => return false,
+        };
+        variants.iter().all(|variant| self.is_null_if_missing(types, &variant.ty))
+    }
 }
 
 impl Part {
     /// Like [`Field::is_never_empty`], for a part with text.
     pub fn is_never_empty(&self, types: &Types) -> bool {
         matches!(&self.content, Content::Text(ty) if is_never_empty(types, ty))
+    }
+
+    /// Like [`Parameter::is_null_if_missing`], for a single part with text.
+    pub fn is_null_if_missing(&self, types: &Types) -> bool {
+        let Content::Text(ty) = &self.content else { return false };
+        !self.repeated && is_required_nullable(types, ty, &self.presence)
     }
 
     /// Returns true if a JSON array in a repeated part can only be a list of its items.
@@ -43,6 +83,10 @@ impl Part {
 
 fn shape<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Shape> {
     types.definition_of(types.behind(ty)).map(|definition| &definition.shape)
+}
+
+fn is_required_nullable(types: &Types, ty: &Type, presence: &Presence) -> bool {
+    *presence == Presence::Required && matches!(types.target(ty), Type::Nullable(_) | Type::Null)
 }
 
 fn is_never_empty(types: &Types, ty: &Type) -> bool {

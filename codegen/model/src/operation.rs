@@ -203,8 +203,8 @@ pub struct Media {
     /// True for an event stream whose schema lists the data `[DONE]` as its end. The type of the
     /// events excludes it.
     pub ends_with_done: bool,
-    /// True for an event stream of strings whose `contentMediaType` is JSON. Clients remove their
-    /// quotes, but servers don't add any.
+    /// True for an event stream of strings whose `contentMediaType` is JSON. They're sent with
+    /// quotes, and read with or without them.
     pub has_quoted_strings: bool,
     /// True for a multipart body in which a server refuses undeclared parts.
     pub refuses_other_parts: bool,
@@ -288,6 +288,10 @@ pub struct Part {
     pub json_kind: Option<crate::Kind>,
     /// Whether the part can occur several times, because its schema is an array.
     pub repeated: bool,
+    /// The fewest parts of a list that has any. Never below 2.
+    pub min_items: Option<u64>,
+    /// The most parts of a list.
+    pub max_items: Option<u64>,
     pub presence: Presence,
     pub headers: Vec<HeaderField>,
 }

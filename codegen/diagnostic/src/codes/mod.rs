@@ -43,6 +43,7 @@ pub const RETIRED: &[&Code] = &[
     lower::UNMERGED,
     lower::INT_OR_STRING,
     operation::REDIRECT_CONTENT,
+    operation::UNQUOTED_EVENTS,
     lint::LOSSY_UNION,
     lint::UNCHECKED_SCOPES,
     lint::RESPONSE_TYPE_IN_REQUEST,

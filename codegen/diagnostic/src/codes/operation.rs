@@ -479,9 +479,9 @@ crate::code::codes! {
     /// ```
     BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
     /// Each part of a multipart body is validated separately. Keywords that apply to the whole
-    /// body, such as `minProperties` and `oneOf`, or to a list of parts, such as `maxItems`, aren't
-    /// enforced. Parts that aren't listed in `properties` are dropped. The server only rejects them
-    /// if you use `additionalProperties: false`.
+    /// body, such as `minProperties` and `oneOf`, or to a list of parts, such as `uniqueItems`,
+    /// aren't enforced. Parts that aren't listed in `properties` are dropped. The server only
+    /// rejects them if you use `additionalProperties: false`.
     ///
     /// Check these constraints in the handler, and declare every part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";
@@ -591,18 +591,8 @@ crate::code::codes! {
     ///   properties: { code: { enum: [not_found] } }
     /// ```
     VOCABULARY = "CP1555" "problem codes are not assigned to a status";
-    /// An event's `data` is described as a JSON string, so it should be sent as `"Hello"`. A
-    /// generated server and `mock` send `Hello`, without the quotes.
-    /// Generated clients read both forms, but other clients may fail to parse the text.
-    ///
-    /// ```yaml
-    /// itemSchema:
-    ///   properties:
-    ///     data: { type: string, contentMediaType: application/json, contentSchema: { type: string } }
-    /// ```
-    ///
-    /// To send JSON, remove `contentSchema`. Each event is then a `Json`, such as
-    /// `Json::of("Hello")`. To keep sending text, remove `contentMediaType` too.
+    /// This code is retired, because events that are described as JSON strings are sent with their
+    /// quotes. You can remove it from `accept`.
     UNQUOTED_EVENTS = "CP1559" "event strings are sent without quotes";
 
     /// An operation requires a security scheme that `components.securitySchemes` does not define.

@@ -10,7 +10,7 @@ use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::{Paragraphs, abridged};
 use crate::print::literal::string;
 use crate::types::building::{self, Settable};
-use crate::types::decoding::decode_value;
+use crate::types::decoding::{decode_value, length_limit};
 use crate::types::limits::with_limits;
 use crate::types::named_arguments::{Kind, fields_struct};
 
@@ -128,7 +128,9 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
             let kind = content::text_kind(ty, scope);
             let empty =
                 if part.is_never_empty(&scope.contract.types) { ".never_empty()" } else { "" };
-            let content = format!("text({name}, {media}){kind}{empty}");
+            let null =
+                if part.is_null_if_missing(&scope.contract.types) { ".nullable()" } else { "" };
+            let content = format!("text({name}, {media}){kind}{empty}{null}");
             (Declared::hiding(ty, scope), content, decode_value(ty, scope).declared())
         }
         Content::Json(ty)
@@ -157,11 +159,15 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         (false, true) => (ty, "required"),
         (false, false) => (ty.within("Option", scope), "optional"),
     };
+    let limits = match (part.min_items, part.max_items) {
+        (None, None) => String::new(),
+        (min, max) => format!("[{}, {}]", length_limit(min, "0"), length_limit(max, "usize::MAX")),
+    };
     let space = if decoding.is_empty() { "" } else { " " };
     let entry = Entry::new(
         part_docs(&part.docs, part, scope),
         format!("pub {}: {ty}", part.name.rust),
-        format!("{content} => {presence}{space}{decoding}"),
+        format!("{content} => {presence}{limits}{space}{decoding}"),
     );
     Entry { required, ..entry }
 }

@@ -140,7 +140,7 @@ fn framing(media: &Media, ty: &Type, scope: &Scope<'_>) -> String {
     let is_named =
         matches!(types.behind(ty), Type::Named(id) if is_of_events(&types.get(*id).shape));
     let is_text = matches!(types.behind(ty), Type::Text(_));
-    let is_quoted = is_text && media.has_quoted_strings && scope.sides.client();
+    let is_quoted = is_text && media.has_quoted_strings;
     let is_wrapper = describes_whole_events(types.behind(ty), types) && scope.sides.client();
     let calls = [
         (".plain()", is_text),

@@ -38,6 +38,7 @@ pub(super) fn parameter(
         (".any_method()", is_rest && operation.has_any_method()),
         (".reserved()", parameter.allow_reserved),
         (".empty()", parameter.allow_empty),
+        (".nullable()", parameter.is_null_if_missing(&scope.contract.types)),
         (".secret()", is_secret(&parameter.ty, scope)),
     ] {
         source.push_str(if applies { call } else { "" });
@@ -105,6 +106,9 @@ pub(super) fn header(header: &HeaderField, scope: &mut Scope<'_>) -> Entry {
     if header.explode && is_compound(&header.kind) {
         place.push_str(".exploded()");
     }
+    if header.is_null_if_missing(&scope.contract.types) {
+        place.push_str(".nullable()");
+    }
     if shows_secret(&scope.contract.types, &header.ty) {
         place.push_str(".secret()");
     }
@@ -127,12 +131,14 @@ pub(super) fn form_field(
     // Only servers hear from browsers, and the forms of some clients have thousands of such fields.
     let is_never_empty = scope.sides.server() && field.is_never_empty(&scope.contract.types, form);
     let empty = if is_never_empty { ".never_empty()" } else { "" };
-    if kind.is_empty() && style.is_empty() && empty.is_empty() && !field.has_brackets() {
+    let is_nullable = field.is_null_if_missing(&scope.contract.types, form);
+    let null = if is_nullable { ".nullable()" } else { "" };
+    if [&kind, &style, empty, null].iter().all(|call| call.is_empty()) && !field.has_brackets() {
         return None;
     }
     let name = scope.import("counterpart::message::Parameter");
     let json = json_kind(field.json_kind.as_ref(), scope);
-    Some(format!("{name}::field({}){kind}{style}{json}{empty}", string(&field.wire)))
+    Some(format!("{name}::field({}){kind}{style}{json}{empty}{null}", string(&field.wire)))
 }
 
 /// The builder call that tells a server the kind of the value in a parameter, field or part with

@@ -106,6 +106,8 @@ fn with_bodies_of_several_media_types(contract: &mut Contract, operation: &mut O
         content,
         json_kind: None,
         repeated,
+        min_items: None,
+        max_items: None,
         presence,
         headers: Vec::new(),
     };

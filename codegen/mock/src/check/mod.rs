@@ -10,7 +10,7 @@ mod value;
 use std::future::poll_fn;
 use std::pin::pin;
 
-use counterpart::message::{Read, Reader, Request, RequestSpec};
+use counterpart::message::{Framing, Read, Reader, Request, RequestSpec};
 use counterpart::{Body, BodyError, Events, Json, Lines, Value};
 use counterpart_model::{Content, Part, Presence, Type};
 use futures_core::Stream;
@@ -110,7 +110,9 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
         Content::Bytes => reader.bytes().map(BodyStream::Bytes),
         Content::EventStream(ty) => {
             let is_text = matches!(types.behind(ty), Type::Text(_));
-            Some(BodyStream::Events(reader.events(is_text, FIRST)?, ty.clone()))
+            let framing = if is_text { Framing::json().plain() } else { Framing::json() };
+            let framing = if media.has_quoted_strings { framing.quoted() } else { framing };
+            Some(BodyStream::Events(reader.framed_events(framing, FIRST)?, ty.clone()))
         }
         Content::JsonLines(ty) => Some(BodyStream::Lines(reader.lines(FIRST)?, ty.clone())),
         Content::Empty => None,
@@ -132,10 +134,12 @@ fn read_parts(reader: &mut Reader<'_>) -> Option<serde_json::Value> {
 /// Checks a part. Returns its value, unless it is a file.
 fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> {
     let is_required = part.presence == Presence::Required;
+    let length = |limit: u64| usize::try_from(limit).unwrap_or(usize::MAX);
+    let limits = (part.min_items.map_or(0, length), part.max_items.map_or(usize::MAX, length));
     let Some(ty) = part.content.value_type() else {
         match (part.repeated, is_required) {
-            (true, true) => drop(reader.some_bytes()),
-            (true, false) => drop(reader.repeated_bytes()),
+            (true, true) => drop(reader.some_bytes(limits)),
+            (true, false) => drop(reader.repeated_bytes(limits)),
             (false, true) => drop(reader.required_bytes()),
             (false, false) => drop(reader.optional_bytes()),
         }
@@ -146,7 +150,11 @@ fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> 
         if !part.repeated {
             return checked(if is_required { reader.required() } else { reader.optional() }?)?;
         }
-        let items = if is_required { reader.some(checked) } else { reader.repeated(checked) };
+        let items = if is_required {
+            reader.some(limits, checked)
+        } else {
+            reader.repeated(limits, checked)
+        };
         items.filter(|items| !items.is_empty())?.into_iter().collect()
     })
 }

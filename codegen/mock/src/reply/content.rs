@@ -19,6 +19,9 @@ use crate::values::{Composer, Example, Examples, Place};
 /// A stream without an example has this many items.
 const STREAM_ITEMS: usize = 3;
 
+/// A list has at most this many parts, whatever its `minItems` is.
+const MOST_PARTS: u64 = 100;
+
 /// One transparent pixel.
 const PNG: &[u8] =
     b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0\x1f\x15\xc4\x89\
@@ -84,11 +87,16 @@ pub(super) fn media<'d>(
             let items = (0..count).map(|_| json(&composer.compose(ty, place, examples)?));
             let items = items.collect::<Result<_, _>>()?;
             let event = offer.media_node().and_then(|node| node.get("itemSchema"));
+            let format =
+                if media.has_quoted_strings { Format::Events { plain: false } } else { format };
             Data::Items(format, items, composer.required_event_name(event).map(str::to_owned))
         }
-        Content::Multipart(parts) => Data::Parts(
-            parts.iter().map(|one| part(composer, one, schema)).collect::<Result<_, _>>()?,
-        ),
+        Content::Multipart(parts) => {
+            let copies =
+                |one: &'d Part| (0..one.min_items.unwrap_or(1).min(MOST_PARTS)).map(move |_| one);
+            let parts = parts.iter().flat_map(copies).map(|one| part(composer, one, schema));
+            Data::Parts(parts.collect::<Result<_, _>>()?)
+        }
         Content::Bytes => return Ok(file(media_type, examples)),
         Content::Empty => Data::Bytes(Vec::new()),
     };

@@ -5,7 +5,11 @@ use counterpart_model::{self as model, Content, ParameterStyle, Place, Type, Typ
 
 use crate::statics::{list, one, text, texts};
 
-pub(super) fn parameter(operation: &model::Operation, parameter: &model::Parameter) -> Parameter {
+pub(super) fn parameter(
+    types: &Types,
+    operation: &model::Operation,
+    parameter: &model::Parameter,
+) -> Parameter {
     let name = text(&parameter.name.wire);
     let plain = match parameter.place {
         Place::Path => Parameter::path(name),
@@ -20,6 +24,7 @@ pub(super) fn parameter(operation: &model::Operation, parameter: &model::Paramet
         (Parameter::any_method, is_rest && operation.has_any_method()),
         (Parameter::reserved, parameter.allow_reserved),
         (Parameter::empty, parameter.allow_empty),
+        (Parameter::nullable, parameter.is_null_if_missing(types)),
         (Parameter::optional, parameter.presence != model::Presence::Required),
     ];
     let plain =
@@ -85,6 +90,7 @@ fn part(types: &Types, part: &model::Part) -> PartRule {
     let rule = PartRule::new(text(&part.name.wire), format);
     let rule = part.json_kind.as_ref().map_or(rule, |of| rule.json_kind(one(kind(of))));
     let rule = if part.is_never_empty(types) { rule.never_empty() } else { rule };
+    let rule = if part.is_null_if_missing(types) { rule.nullable() } else { rule };
     let rule = if part.takes_lists(types) { rule.or_list() } else { rule };
     if part.repeated { rule.repeated() } else { rule }
 }
@@ -102,15 +108,16 @@ fn form(
             && !field.has_brackets()
     };
     let fields = fields.iter().filter_map(|field| {
-        let described = || {
-            let styled = styled(Parameter::field(text(&field.wire)), &field.style, &field.kind);
-            field.json_kind.as_ref().map_or(styled, |of| styled.json_kind(one(kind(of))))
-        };
-        if field.is_never_empty(types, ty) {
-            Some(described().never_empty())
-        } else {
-            (!is_plain(field)).then(described)
+        let is_never_empty = field.is_never_empty(types, ty);
+        let is_nullable = field.is_null_if_missing(types, ty);
+        if is_plain(field) && !is_never_empty && !is_nullable {
+            return None;
         }
+
+        let rule = styled(Parameter::field(text(&field.wire)), &field.style, &field.kind);
+        let rule = field.json_kind.as_ref().map_or(rule, |of| rule.json_kind(one(kind(of))));
+        let rule = if is_never_empty { rule.never_empty() } else { rule };
+        Some(if is_nullable { rule.nullable() } else { rule })
     });
     let others = others.filter(|others| !matches!(others, model::Kind::Text | model::Kind::Guess));
     list(fields.chain(others.map(|others| Parameter::others(one(kind(others))))))

@@ -100,7 +100,7 @@ fn request(types: &model::Types, operation: &model::Operation) -> RequestSpec {
         operation.path.query.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let separator = if query.is_empty() { "" } else { "?" };
     let parameters =
-        operation.parameters.iter().map(|parameter| fields::parameter(operation, parameter));
+        operation.parameters.iter().map(|parameter| fields::parameter(types, operation, parameter));
     RequestSpec {
         name: "",
         method: operation.method.as_str(),

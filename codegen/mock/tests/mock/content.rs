@@ -208,3 +208,21 @@ fn multipart(name: &str, text: &str) -> String {
         "multipart/form-data; boundary=b\n\n--b\r\nContent-Disposition: form-data; name={name}\r\n\r\n{text}\r\n--b--"
     )
 }
+
+#[tokio::test]
+async fn events_that_are_json_strings_have_quotes() {
+    for (keywords, is_quoted) in
+        [("contentMediaType: application/json, contentSchema: { type: string }", true), ("", false)]
+    {
+        let event = format!("{{ properties: {{ data: {{ type: string, {keywords} }} }} }}");
+        let content = format!("{{ text/event-stream: {{ itemSchema: {event} }} }}");
+        let responses = format!("{{ '200': {{ description: Words., content: {content} }} }}");
+        let document = format!(
+            "openapi: 3.2.0\ninfo: {{ title: Words, version: 1.0.0 }}\n\
+             paths: {{ /: {{ get: {{ responses: {responses} }} }} }}"
+        );
+        let reply = send(&counterpart_mock::Mock::parse(&document).unwrap(), "GET /").await;
+        assert!(reply.text().starts_with("data: "), "{}", reply.text());
+        assert_eq!(reply.text().starts_with("data: \""), is_quoted, "{}", reply.text());
+    }
+}

@@ -10,6 +10,7 @@ mod location;
 mod preferences;
 mod protos;
 mod refusals;
+mod requests;
 mod routes;
 mod server;
 mod settings;

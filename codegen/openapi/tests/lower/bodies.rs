@@ -262,9 +262,8 @@ fn rules_for_undeclared_parts_are_enforced_or_reported() {
 #[test]
 fn rules_for_lists_of_parts_are_reported() {
     for (rule, count) in [
-        ("minItems: 1", 0),
-        ("minItems: 2", 1),
-        ("maxItems: 4", 1),
+        ("minItems: 2, maxItems: 4", 0),
+        ("contains: { const: a }", 1),
         ("uniqueItems: true", 1),
         ("uniqueItems: false", 0),
     ] {

@@ -28,7 +28,7 @@ fn every_code_fires() {
 #[test]
 fn misdescribed_operations_are_reported() {
     let folder = counterpart_test_support::root().join("tests/toolkit/diagnostics");
-    let reports = ["CP1559", "CP1582", "CP1583", "CP1584"].map(|code| {
+    let reports = ["CP1582", "CP1583", "CP1584"].map(|code| {
         let text = std::fs::read_to_string(folder.join(format!("{code}.yaml")));
         let lowered = crate::lowered(&text.expect("the document"));
         crate::print::diagnostics(&lowered.diagnostics, &lowered.sources)

@@ -8,9 +8,8 @@
 use super::deep::Branch;
 use super::pairs::Pair;
 use super::percent::{Plus, decode};
-use super::read_style::Found;
+use super::read_style::{Found, Malformed};
 use super::{Parameter, Style};
-use crate::json::error_text::parameter as parameter_text;
 
 /// Returns true if `name` is `stem` with brackets.
 #[inline]
@@ -65,7 +64,7 @@ pub(super) fn push(
             None if name == parameter.name && !parameter.is_absent(value) => (None, ""),
             None => continue,
         };
-        let text = decode(value, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)?;
+        let text = decode(value, Plus::Space).ok_or(Malformed::PercentEncoding)?;
         root.insert(property, brackets, text.into_owned())?;
     }
     root.push_root(out, parameter.kind_in_brackets())

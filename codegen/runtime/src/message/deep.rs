@@ -2,7 +2,7 @@
 
 use super::Kind;
 use super::kind::push_quoted;
-use super::read_style::Found;
+use super::read_style::{Found, Malformed};
 use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
 use std::borrow::Cow;
@@ -141,7 +141,7 @@ impl Branch {
             ([], [], items) => push_items(out, level, items.iter().collect()),
             (texts, [], []) => push_texts(out, level, texts),
             ([], members, []) => Self::push_members(out, level, members),
-            _ => Err(parameter_text::MIXED),
+            _ => Err(parameter_text::MIXED.into()),
         }
     }
 
@@ -150,8 +150,8 @@ impl Branch {
         let named = members.iter().map(|(name, branch)| (name.into(), branch));
         match (kind.items().map(|_| numbered(named)), kind.object()) {
             (Some(Some(branches)), _) => push_items(out, level, branches),
-            (Some(None), None) => Err(parameter_text::NUMBERING),
-            (None, None) => Err(parameter_text::NO_PROPERTIES),
+            (Some(None), None) => Err(parameter_text::NUMBERING.into()),
+            (None, None) => Err(parameter_text::NO_PROPERTIES.into()),
             _ => push_object(out, level, members),
         }
     }
@@ -210,8 +210,8 @@ fn push_texts(out: &mut String, level: Level<'_>, texts: &[String]) -> Found {
             }
             out.push(']');
         }
-        ([_], None) => return Err(parameter_text::NEEDS_PROPERTIES),
-        (_, None) => return Err(error_text::REPEATED),
+        ([_], None) => return Err(parameter_text::NEEDS_PROPERTIES.into()),
+        (_, None) => return Err(Malformed::Repeated),
     }
     Ok(true)
 }

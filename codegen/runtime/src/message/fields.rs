@@ -4,7 +4,7 @@
 use super::notation::{Notation, is_padded_at};
 use super::pairs::{of_cookies, of_query};
 use super::plain::{self, ShortQuery};
-use super::read_style::{Found, push_pairs, push_query, push_text};
+use super::read_style::{Found, Malformed, push_pairs, push_query, push_text};
 use super::{Parameter, Place, Style};
 use crate::json::tape::Scanned;
 use crate::json::{Invalid, ViolationKind, error_text};
@@ -72,7 +72,25 @@ pub(crate) struct FieldFault {
     /// JSON pointer into its value.
     pub(crate) pointer: String,
     pub(crate) message: String,
-    pub(crate) kind: ViolationKind,
+    pub(crate) kind: FaultKind,
+}
+
+/// The stage at which a parameter has failed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FaultKind {
+    /// Its text can't be converted to JSON.
+    Malformed(Malformed),
+    /// Its value violates its schema.
+    Invalid(ViolationKind),
+}
+
+impl FaultKind {
+    pub(crate) fn violation(self) -> ViolationKind {
+        match self {
+            Self::Malformed(_) => ViolationKind::Constraint,
+            Self::Invalid(kind) => kind,
+        }
+    }
 }
 
 /// The parameters that were sent, as a JSON array.
@@ -234,9 +252,16 @@ impl Fields {
         let start = self.text.len();
         let state = match write(&mut self.text) {
             Ok(true) => State::Value,
+            Ok(false)
+                if self.parameters.get(self.states.len()).is_some_and(|own| own.is_nullable) =>
+            {
+                self.text.truncate(start);
+                self.text.push_str("null");
+                State::Value
+            }
             Ok(false) => State::Absent,
-            Err(message) => {
-                self.fault(message);
+            Err(malformed) => {
+                self.fault(malformed);
                 State::Faulty
             }
         };
@@ -255,14 +280,12 @@ impl Fields {
         self.states.push((state, 0..0));
     }
 
-    fn fault(&mut self, message: &str) {
-        let index = self.states.len();
-        let message = message.to_owned();
+    fn fault(&mut self, malformed: Malformed) {
         self.faults.push(FieldFault {
-            index,
+            index: self.states.len(),
             pointer: String::new(),
-            message,
-            kind: ViolationKind::Constraint,
+            message: malformed.message().to_owned(),
+            kind: FaultKind::Malformed(malformed),
         });
     }
 
@@ -341,7 +364,7 @@ impl Fields {
                 message => message,
             };
             let (pointer, message) = (pointer.to_owned(), message.to_owned());
-            Some(FieldFault { index, pointer, message, kind: violation.kind })
+            Some(FieldFault { index, pointer, message, kind: FaultKind::Invalid(violation.kind) })
         };
         invalid.violations().iter().filter_map(fault).collect()
     }
@@ -370,7 +393,7 @@ fn header(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValu
     if parameter.kind.is_scalar()
         && !LISTS.iter().any(|name| name.eq_ignore_ascii_case(parameter.name))
     {
-        return Err(error_text::REPEATED);
+        return Err(Malformed::Repeated);
     }
     // a list may be spread over several lines
     let mut joined = first.to_owned();

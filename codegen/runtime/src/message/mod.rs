@@ -11,11 +11,11 @@
 //!
 //! | subject | reading | writing |
 //! |---|---|---|
-//! | a whole message | `received.rs`, `reader.rs`, `repair.rs`, `query_repair.rs` | `draft/` |
+//! | a whole message | `received.rs`, `reader.rs`, `foreign.rs`, `repair.rs`, `query_repair.rs` | `draft/` |
 //! | parameters | `fields.rs`, `read_style.rs`, `plain.rs` | `write_style.rs`, `unrepresentable.rs` |
 //! | values with slashes | `segments.rs` | `segments.rs` |
 //! | names with brackets | `brackets.rs`, `deep.rs` | `write_style.rs` |
-//! | queries, cookies and forms | `pairs.rs`, `controls.rs`, `kind.rs` | `draft/` |
+//! | queries, cookies and forms | `pairs.rs`, `controls.rs`, `kind.rs` | `draft/`, `cookies.rs` |
 //! | multipart | `splitter.rs`, `parts.rs`, `disposition.rs` | `parts_draft.rs` |
 //!
 //! Both directions share `body/` (bytes, whole or arriving), `streams/` (server-sent events and
@@ -29,11 +29,13 @@ mod brackets_tests;
 pub(crate) mod call_name;
 mod charset;
 mod controls;
+pub(crate) mod cookies;
 mod deep;
 mod disposition;
 pub(crate) mod draft;
 pub(crate) mod encoded_template;
 pub(crate) mod fields;
+pub(crate) mod foreign;
 mod internal_cause;
 mod kind;
 pub(crate) mod media;
@@ -48,6 +50,7 @@ pub(crate) mod percent;
 mod plain;
 #[cfg(feature = "server")]
 pub(crate) mod query_repair;
+pub(crate) mod random;
 pub(crate) mod raw_request;
 mod read_style;
 pub(crate) mod reader;

@@ -98,6 +98,8 @@ pub struct Parameter {
     pub(crate) is_verbatim: bool,
     pub(crate) empty: bool,
     pub(crate) is_never_empty: bool,
+    /// Set if a missing value stands for `null`.
+    pub(crate) is_nullable: bool,
     pub(crate) secret: bool,
     pub(crate) required: bool,
     pub(crate) media: &'static [Media],
@@ -133,6 +135,7 @@ impl Parameter {
             is_verbatim: false,
             empty,
             is_never_empty: false,
+            is_nullable: false,
             secret,
             required,
             media,
@@ -367,6 +370,12 @@ impl Parameter {
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
+    }
+
+    /// Marks a required value that may be `null`. Text has no `null`, so it's omitted.
+    #[must_use]
+    pub const fn nullable(self) -> Self {
+        Self { is_nullable: true, ..self }
     }
 
     /// Hides the value in `Debug` output.

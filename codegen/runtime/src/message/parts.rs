@@ -6,10 +6,9 @@ use super::fields::Fields;
 use super::kind::is_json;
 use super::media::{self, essence};
 use super::notation::Notation;
-use super::read_style::Found;
+use super::read_style::{Found, Malformed};
 use super::splitter::{Piece, Splitter};
 use super::{Format, Kind, Parameter, Style, charset, controls, disposition};
-use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
 use crate::message::body::Body;
 use bytes::Bytes;
@@ -26,6 +25,7 @@ pub struct PartRule {
     json_kind: &'static Kind,
     pub(crate) repeated: bool,
     is_never_empty: bool,
+    is_nullable: bool,
     takes_lists: bool,
     /// Set for [`NO_OTHERS`](Self::NO_OTHERS), which describes no part.
     pub(crate) refuses_others: bool,
@@ -43,6 +43,7 @@ impl PartRule {
             json_kind: &Kind::Guess,
             repeated: false,
             is_never_empty: false,
+            is_nullable: false,
             takes_lists: false,
             refuses_others: false,
         }
@@ -59,6 +60,12 @@ impl PartRule {
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
+    }
+
+    /// Reads a missing text part as `null`.
+    #[must_use]
+    pub const fn nullable(self) -> Self {
+        Self { is_nullable: true, ..self }
     }
 
     /// Reads a JSON array in a repeated part as several items, because an item cannot be an array.
@@ -155,7 +162,7 @@ impl Raw {
     }
 }
 
-/// The character set that one of the parts names for all of them, unless it is UTF-8.
+/// The character set that one of the parts names for all of them.
 fn form_charset(raws: &[Raw]) -> Option<&'static Encoding> {
     charset::of_field(&raws.iter().find(|raw| raw.is_charset())?.bytes)
 }
@@ -185,7 +192,9 @@ pub(super) fn read(
 /// Assigns parts to their rules. Those without one are ignored.
 pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Fields {
     let rules = of_parts(rules);
-    let parameters: Vec<Parameter> = rules.iter().map(|rule| Parameter::part(rule.name)).collect();
+    let parameter =
+        |rule: &PartRule| Parameter { is_nullable: rule.is_nullable, ..Parameter::part(rule.name) };
+    let parameters: Vec<Parameter> = rules.iter().map(parameter).collect();
     let mut fields = Fields::with(Cow::Owned(parameters));
     let encoding = form_charset(&raws);
     for raw in raws.iter_mut().filter(|raw| raw.name.contains('[')) {
@@ -205,7 +214,7 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
                 continue;
             }
             let Some(items) = by_number(own) else {
-                fields.push(|_| Err(parameter_text::NUMBERING));
+                fields.push(|_| Err(parameter_text::NUMBERING.into()));
                 continue;
             };
             own = items;
@@ -292,7 +301,7 @@ fn push(
             out.extend(["[", &items.join(","), "]"]);
         }
         [json] => out.push_str(json),
-        _ => return Err(error_text::REPEATED),
+        _ => return Err(Malformed::Repeated),
     }
     Ok(true)
 }
@@ -301,7 +310,7 @@ fn push(
 fn text_of<'r>(raw: &'r Raw, encoding: Option<&'static Encoding>) -> Result<Cow<'r, str>, String> {
     match &raw.media_type {
         Some(media_type) => charset::decode(&raw.bytes, media_type),
-        None => charset::decode_as(&raw.bytes, encoding.unwrap_or(UTF_8)),
+        None => charset::decode_field(&raw.bytes, encoding.unwrap_or(UTF_8)),
     }
 }
 

@@ -1,12 +1,13 @@
 //! Writing multipart bodies.
 
 use super::draft::{Direction, Draft, Payload};
+use super::random::random_bytes;
+use super::unrepresentable::NULL_ITEM;
 use crate::message::body::{Body, BodyError, ByteStream};
 use bytes::Bytes;
 use futures_core::Stream;
 use std::collections::VecDeque;
 use std::fmt::Write;
-use std::hash::{BuildHasher, RandomState};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
@@ -22,8 +23,7 @@ pub struct PartsDraft {
 impl Default for PartsDraft {
     fn default() -> Self {
         // unpredictable, so that no part can contain it
-        let random = || RandomState::new().hash_one(0_u8);
-        let boundary = format!("{:016x}{:016x}", random(), random());
+        let boundary = format!("{:032x}", u128::from_ne_bytes(random_bytes()));
         Self {
             direction: Direction::default(),
             boundary,
@@ -38,10 +38,22 @@ impl PartsDraft {
         &self.boundary
     }
 
-    /// Adds a part with text or JSON.
+    /// Adds a part with text or JSON. Text has no `null`, so such a part is omitted.
     pub fn part(&mut self, name: &'static str, write: impl FnOnce(&mut Draft)) {
         let mut draft = Draft::part(self.direction);
         write(&mut draft);
+        if !draft.is_null_text {
+            self.push(name, draft, None);
+        }
+    }
+
+    /// Like [`part`](Self::part), for an item of a list, which can't be omitted.
+    pub fn item(&mut self, name: &'static str, write: impl FnOnce(&mut Draft)) {
+        let mut draft = Draft::part(self.direction);
+        write(&mut draft);
+        if draft.is_null_text && self.direction == Direction::Request {
+            return self.faults.push(format!("part `{name}` {NULL_ITEM}"));
+        }
         self.push(name, draft, None);
     }
 

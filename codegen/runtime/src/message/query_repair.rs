@@ -3,10 +3,11 @@
 //!
 //! Both repairs start from a parameter's faults, so neither can change a valid request.
 
-use super::fields::{FieldFault, Fields};
+use super::fields::{FaultKind, FieldFault, Fields};
 use super::pairs::of_query;
+use super::read_style::Malformed;
 use super::{Parameter, Place, Style};
-use crate::json::{Kind, Tape, Value, Writer, error_text};
+use crate::json::{Kind, Tape, Value, Writer};
 use counterpart_formats::{Format, json_pointer};
 
 /// Rewrites `ids=1&ids=2` as `ids=1,2` for each comma list that failed because its name is
@@ -18,7 +19,10 @@ pub(crate) fn with_joined_lists(query: &str, fields: &Fields) -> Option<String> 
             && parameter.style == Style::Form
             && parameter.kind.items().is_some()
     };
-    let repeated = fields.faults.iter().filter(|fault| fault.message == error_text::REPEATED);
+    let repeated = fields
+        .faults
+        .iter()
+        .filter(|fault| fault.kind == FaultKind::Malformed(Malformed::Repeated));
     let lists = repeated.filter_map(|fault| fields.parameters.get(fault.index));
 
     let mut joined = None;

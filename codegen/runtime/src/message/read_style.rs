@@ -9,7 +9,33 @@ use crate::json::{Tape, Value, error_text};
 use std::borrow::Cow;
 
 /// Whether the parameter was present, or the reason why its text is malformed.
-pub(crate) type Found = Result<bool, &'static str>;
+pub(crate) type Found = Result<bool, Malformed>;
+
+/// The reason why a parameter's text can't be read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Malformed {
+    /// The name of a single value occurs several times.
+    Repeated,
+    PercentEncoding,
+    /// Any reason that only has to be reported, as its message.
+    Other(&'static str),
+}
+
+impl Malformed {
+    pub(crate) fn message(self) -> &'static str {
+        match self {
+            Self::Repeated => error_text::REPEATED,
+            Self::PercentEncoding => parameter_text::PERCENT_ENCODING,
+            Self::Other(message) => message,
+        }
+    }
+}
+
+impl From<&'static str> for Malformed {
+    fn from(message: &'static str) -> Self {
+        Self::Other(message)
+    }
+}
 
 /// Writes the JSON of a path parameter, a header field, or a single pair.
 pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
@@ -26,7 +52,7 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
             return Ok(true);
         }
         out.push_str(&text);
-        return if is_json(&text) { Ok(true) } else { Err(parameter_text::JSON) };
+        return if is_json(&text) { Ok(true) } else { Err(parameter_text::JSON.into()) };
     }
     let (raw, separator) = match parameter.style {
         Style::Label => (
@@ -145,7 +171,7 @@ fn push_several(out: &mut String, parameter: &Parameter, texts: &[&str]) -> Foun
     } else {
         let (pairs, odd) = texts.as_chunks::<2>();
         if !odd.is_empty() {
-            return Err(parameter_text::PAIRS);
+            return Err(parameter_text::PAIRS.into());
         }
         pairs.iter().map(|[name, value]| ((*name).to_owned(), (*value).to_owned())).collect()
     };
@@ -163,7 +189,7 @@ fn push_member(
     parameter: &Parameter,
     name: &str,
     raw: &str,
-) -> Result<(), &'static str> {
+) -> Result<(), Malformed> {
     push_quoted(out, name);
     out.push(':');
     parameter.kind.member(name).push(out, &text_of(parameter, raw)?);
@@ -177,15 +203,13 @@ fn comma(out: &mut String, index: usize) {
 }
 
 /// Decodes the text.
-fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, &'static str> {
+fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, Malformed> {
     match parameter.place {
         Place::Header | Place::Part | Place::Body | Place::Status => {
             Ok(Cow::Borrowed(raw.trim_matches([' ', '\t'])))
         }
-        Place::Query | Place::Field => {
-            decode(raw, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)
-        }
-        Place::Path => decode(raw, Plus::Itself).ok_or(parameter_text::PERCENT_ENCODING),
+        Place::Query | Place::Field => decode(raw, Plus::Space).ok_or(Malformed::PercentEncoding),
+        Place::Path => decode(raw, Plus::Itself).ok_or(Malformed::PercentEncoding),
         Place::Cookie if parameter.is_verbatim => Ok(Cow::Borrowed(raw)),
         // cookies may contain `%`, and need not be encoded
         Place::Cookie => Ok(decode(raw, Plus::Itself).unwrap_or(Cow::Borrowed(raw))),
@@ -226,7 +250,7 @@ pub(crate) fn push_pairs(
         _ => named.next().is_some(),
     };
     match (has_members, is_named) {
-        (true, true) => Err(parameter_text::MIXED),
+        (true, true) => Err(parameter_text::MIXED.into()),
         (false, true) => push_named(out, parameter, pairs),
         (_, false) => Ok(has_members),
     }
@@ -236,7 +260,8 @@ pub(crate) fn push_pairs(
 ///
 /// The default style writes the empty object as nothing, so a required object may be empty or
 /// missing if none of its properties is sent. It is only taken for empty if the method is safe,
-/// since a `DELETE` with an empty filter may delete everything.
+/// since a `DELETE` with an empty filter may delete everything. For the same reason, other
+/// methods refuse a `deepObject` with only undeclared properties.
 pub(crate) fn push_query(
     out: &mut String,
     parameter: &Parameter,
@@ -246,14 +271,19 @@ pub(crate) fn push_query(
 ) -> Found {
     let start = out.len();
     let is_sent = push_pairs(out, parameter, pairs, others)?;
-    let is_object =
-        matches!(parameter.kind, Kind::Object(..)) && parameter.exploded_properties().is_some();
-    if !is_object || !parameter.required {
-        return Ok(is_sent);
+    let is_safe = || matches!(method, "GET" | "HEAD" | "OPTIONS" | "QUERY");
+    let json = out.split_at(start).1;
+    if parameter.style == Style::Deep && is_sent && !is_safe() && is_misspelled(parameter, json) {
+        return Err(error_text::FOREIGN.into());
     }
 
-    if !matches!(method, "GET" | "HEAD" | "OPTIONS" | "QUERY") {
-        return Ok(is_sent && !is_read_as_empty(parameter, out.split_at(start).1));
+    let is_object =
+        matches!(parameter.kind, Kind::Object(..)) && parameter.exploded_properties().is_some();
+    if !is_object || !parameter.required || parameter.is_nullable && !is_sent {
+        return Ok(is_sent);
+    }
+    if !is_safe() {
+        return Ok(is_sent && !is_read_as_empty(parameter, json));
     }
     if !is_sent {
         out.push_str("{}");
@@ -270,6 +300,17 @@ fn is_read_as_empty(parameter: &Parameter, json: &str) -> bool {
     root.byte() == b'{' && !tape.keys(root.node).any(is_taken)
 }
 
+/// Whether the JSON is a nonempty object with none of the properties that the parameter declares.
+fn is_misspelled(parameter: &Parameter, json: &str) -> bool {
+    let (Some(([_, ..], None)), Ok(tape)) = (parameter.kind.object(), Tape::new(json.as_bytes()))
+    else {
+        return false;
+    };
+    let root = Value::root(&tape);
+    let is_declared = |key| parameter.kind.names(&tape.str(key));
+    root.byte() == b'{' && root.nodes() > 1 && !tape.keys(root.node).any(is_declared)
+}
+
 /// Writes the values that use the name of the parameter.
 fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Found {
     let mut named = pairs.iter().filter(|pair| pair.name == parameter.name).map(|pair| pair.value);
@@ -284,7 +325,7 @@ fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Fo
     }
     // Browsers repeat a cookie that is set for several paths or domains.
     if named.any(|other| parameter.place != Place::Cookie || other != first) {
-        return Err(error_text::REPEATED);
+        return Err(Malformed::Repeated);
     }
     if parameter.is_absent(first) {
         return Ok(false);
@@ -320,7 +361,11 @@ pub(super) fn push_exploded_object(
         if kind.items().is_some() {
             push_quoted(out, name);
             out.push(':');
-            push_one_or_several(out, &parameter.kind(kind), &values)?;
+            push_one_or_several(
+                out,
+                &parameter.kind(kind),
+                if values == [""] { &[] } else { &values },
+            )?;
             continue;
         }
         if parameter.place == Place::Cookie {

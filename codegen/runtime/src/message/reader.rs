@@ -2,7 +2,7 @@
 
 use super::Parameter;
 use super::call_name::CallName;
-use super::fields::{FieldFault, Fields, State};
+use super::fields::{FaultKind, FieldFault, Fields, State};
 use super::received::{Message, Received};
 use crate::json::decoding::meter::AnyMeter;
 use crate::json::decoding::notes::Undeclared;
@@ -10,6 +10,7 @@ use crate::json::decoding::tolerance::Excuse;
 use crate::json::{DecodeError, Invalid, Mode, Tape, Value, ViolationKind, error_text};
 use crate::message::body::{Body, PassedResponse};
 use crate::message::streams::{Events, Framing, Lines, ReadItem};
+use std::fmt::Display;
 
 /// A message that is being read. Generated code asks for one field after the other.
 pub struct Reader<'t> {
@@ -20,6 +21,10 @@ pub struct Reader<'t> {
     mode: Mode,
     /// Set if a client reads the response to this call.
     pub(crate) call: Option<CallName>,
+    /// True if a pager reads the response. It judges a page without declared properties itself,
+    /// since that may just be beyond the end of the list.
+    #[cfg(feature = "client")]
+    pub(crate) is_page: bool,
 }
 
 /// The fields that have not been read yet.
@@ -81,15 +86,18 @@ impl<'t> FieldReader<'t> {
         (state, Some(value))
     }
 
-    #[cold]
     fn missing(&mut self) {
-        let index = self.index.saturating_sub(1);
-        let message = error_text::REQUIRED.to_owned();
+        self.fault(ViolationKind::Constraint, &error_text::REQUIRED);
+    }
+
+    /// Records a fault in the field that was read last.
+    #[cold]
+    fn fault(&mut self, kind: ViolationKind, message: &dyn Display) {
         self.missing.push(FieldFault {
-            index,
+            index: self.index.saturating_sub(1),
             pointer: String::new(),
-            message,
-            kind: ViolationKind::Constraint,
+            message: message.to_string(),
+            kind: FaultKind::Invalid(kind),
         });
     }
 
@@ -286,44 +294,52 @@ impl<'t> Reader<'t> {
 
     fn once(&mut self, bodies: Vec<Body>) -> Option<Body> {
         if bodies.len() > 1 {
-            let index = self.fields.index.saturating_sub(1);
-            let message = error_text::REPEATED.to_owned();
-            self.fields.missing.push(FieldFault {
-                index,
-                pointer: String::new(),
-                message,
-                kind: ViolationKind::Shape,
-            });
+            self.fields.fault(ViolationKind::Shape, &error_text::REPEATED);
             return None;
         }
         bodies.into_iter().next()
     }
 
-    /// All parts with the next name, as bytes.
-    pub fn repeated_bytes(&mut self) -> Option<Vec<Body>> {
-        Some(self.fields.bodies(self.mode))
+    /// All parts with the next name, as bytes. The limits only apply if there are any.
+    pub fn repeated_bytes(&mut self, (min, max): (usize, usize)) -> Option<Vec<Body>> {
+        let bodies = self.fields.bodies(self.mode);
+        // While marking, one empty body stands for all of them.
+        let is_checked =
+            !bodies.is_empty() && !self.mode.is_tolerant() && self.mode != Mode::Marking;
+        if is_checked && !(min..=max).contains(&bodies.len()) {
+            self.fields.fault(ViolationKind::Constraint, &error_text::items(min, max));
+        }
+        Some(bodies)
     }
 
-    /// All parts with the next name, as bytes. Records a fault if there are none.
-    pub fn some_bytes(&mut self) -> Option<Vec<Body>> {
-        let bodies = self.fields.bodies(self.mode);
+    /// Like [`repeated_bytes`](Self::repeated_bytes), but records a fault if there are none.
+    pub fn some_bytes(&mut self, limits: (usize, usize)) -> Option<Vec<Body>> {
+        let bodies = self.repeated_bytes(limits)?;
         if bodies.is_empty() {
             self.fields.missing();
         }
         Some(bodies)
     }
 
-    /// All parts with the next name, decoded.
-    pub fn repeated<T>(&mut self, read: fn(Value<'t>) -> Option<T>) -> Option<Vec<T>> {
+    /// All parts with the next name, decoded. The limits only apply if there are any.
+    pub fn repeated<T>(
+        &mut self,
+        (min, max): (usize, usize),
+        read: fn(Value<'t>) -> Option<T>,
+    ) -> Option<Vec<T>> {
         match self.fields.next().1 {
-            Some(value) => value.array(0, usize::MAX, read),
+            Some(value) => value.array(min, max, read),
             None => Some(Vec::new()),
         }
     }
 
-    /// All parts with the next name, decoded. Records a fault if there are none.
-    pub fn some<T>(&mut self, read: fn(Value<'t>) -> Option<T>) -> Option<Vec<T>> {
-        self.required()?.array(0, usize::MAX, read)
+    /// Like [`repeated`](Self::repeated), but records a fault if there are none.
+    pub fn some<T>(
+        &mut self,
+        (min, max): (usize, usize),
+        read: fn(Value<'t>) -> Option<T>,
+    ) -> Option<Vec<T>> {
+        self.required()?.array(min, max, read)
     }
 }
 
@@ -394,6 +410,8 @@ impl Message {
             variant: self.variant,
             mode,
             call: None,
+            #[cfg(feature = "client")]
+            is_page: false,
         };
         visit(&mut reader);
         reader.fields.excuse = None;
@@ -472,7 +490,7 @@ fn of_parts(
     let violations = faults.into_iter().map(|fault| crate::json::Violation {
         pointer: format!("{}{}", crate::json::violation::step(name(fault.index)), fault.pointer),
         message: fault.message,
-        kind: fault.kind,
+        kind: fault.kind.violation(),
     });
     Some(DecodeError::Invalid(Invalid { violations: violations.collect(), ..Invalid::default() }))
 }

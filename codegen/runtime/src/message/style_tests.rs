@@ -37,7 +37,7 @@ fn read(parameter: Parameter, text: &str) -> String {
     match found {
         Ok(true) => out,
         Ok(false) => "absent".to_owned(),
-        Err(message) => message.to_owned(),
+        Err(malformed) => malformed.message().to_owned(),
     }
 }
 
@@ -93,6 +93,17 @@ fn the_examples_of_the_specification() {
     ] {
         check(parameter, json, text);
     }
+}
+
+#[test]
+fn an_exploded_object_keeps_an_empty_list() {
+    const LISTS: &[(&str, Kind)] = &[
+        ("owner", Kind::Text),
+        ("ids", Kind::Array(&Kind::Whole)),
+        ("tags", Kind::Array(&Kind::Text)),
+    ];
+    let filter = Parameter::query("filter").object(LISTS, None);
+    check(filter, r#"{"owner":"ada","ids":[],"tags":[]}"#, "owner=ada&ids=&tags=");
 }
 
 #[test]

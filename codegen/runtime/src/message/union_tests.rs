@@ -43,7 +43,10 @@ fn read(parameter: Parameter, text: &str) -> String {
         Place::Path | Place::Header => push_text(&mut out, &parameter, text),
         _ => push_pairs(&mut out, &parameter, &of_query(text), &[parameter]),
     };
-    found.map_or_else(str::to_owned, |found| if found { out } else { "absent".to_owned() })
+    found.map_or_else(
+        |malformed| malformed.message().to_owned(),
+        |found| if found { out } else { "absent".to_owned() },
+    )
 }
 
 fn query() -> Parameter {

@@ -6,11 +6,12 @@ use super::percent::is_cookie_octet;
 use super::write_style::{members, pairs, scalar};
 use super::{Kind, Parameter, Place, Style};
 use crate::json::{Kind as JsonKind, Value, error_text};
+use std::borrow::Cow;
 
 const DIVIDES: &str = "contains the separator of its items";
 const EMPTY: &str = "is empty, which would be read as something else";
 const NO_COOKIE: &str = "contains characters that a cookie cannot hold";
-const NULL: &str = "contains null among its items";
+pub(super) const NULL_ITEM: &str = "contains null among its items";
 const BRACKETS: &str = "contains a name that is empty or has brackets";
 const NUMBERED: &str = "contains names that would be read as item numbers";
 
@@ -22,7 +23,36 @@ pub(crate) fn objection(parameter: &Parameter, value: Value<'_>) -> Option<&'sta
         _ if divides(parameter, value) => Some(DIVIDES),
         _ if parameter.is_verbatim && !fits_into_cookies(parameter, value) => Some(NO_COOKIE),
         _ if value.kind() == JsonKind::Array => list(parameter.kind, value),
+        _ if value.kind() == JsonKind::Object && parameter.exploded_properties().is_some() => {
+            members(value).iter().find_map(|(name, value)| {
+                let kind = parameter.kind.member(name);
+                let is_list = value.kind() == JsonKind::Array && kind.items().is_some();
+                if is_list { list(kind, *value) } else { None }
+            })
+        }
         _ => None,
+    }
+}
+
+/// The names of an object's properties that are `null`.
+pub(super) fn null_properties(value: Value<'_>) -> impl Iterator<Item = Cow<'_, str>> {
+    let keys = (value.kind() == JsonKind::Object).then(|| value.tape.keys(value.node));
+    let nulls = keys.into_iter().flatten().filter(move |key| value.at(key + 1).is_null());
+    nulls.map(move |key| value.tape.str(key))
+}
+
+/// The name of a `null` property that a style would omit. The tape's depth limits the recursion.
+pub(super) fn dropped_null(style: Style, value: Value<'_>) -> Option<Cow<'_, str>> {
+    let nested = |inner| dropped_null(style, inner);
+    match (style, value.kind()) {
+        (Style::Json, _) => None,
+        (Style::Deep, JsonKind::Array) => {
+            value.tape.elements(value.node).find_map(|item| nested(value.at(item)))
+        }
+        (Style::Deep, JsonKind::Object) => null_properties(value)
+            .next()
+            .or_else(|| members(value).into_iter().find_map(|(_, inner)| nested(inner))),
+        _ => null_properties(value).next(),
     }
 }
 
@@ -40,7 +70,7 @@ fn list(kind: Kind, value: Value<'_>) -> Option<&'static str> {
     if items.peek().is_none() && kind.takes("") && !kind.is_scalar() {
         return Some(EMPTY);
     }
-    items.any(Value::is_null).then_some(NULL)
+    items.any(Value::is_null).then_some(NULL_ITEM)
 }
 
 /// Whether a string contains the separator of its style, which cannot be escaped.

@@ -193,7 +193,12 @@ pub(crate) fn exploded(
     };
     match texts(value) {
         Texts::Items(items) if parameter.kind.member(member).items().is_some() => {
-            items.iter().map(|item| pair(item)).collect()
+            // Omitting an empty list would widen a filter.
+            if items.is_empty() {
+                vec![pair("")]
+            } else {
+                items.iter().map(|item| pair(item)).collect()
+            }
         }
         _ => scalar(value).map(|text| pair(&text)).into_iter().collect(),
     }

@@ -7,8 +7,10 @@ use counterpart_model::{
 
 use super::super::graph::{Node, NodeId, Part, Role};
 use super::super::topic::Topic;
+use super::keywords::range;
 use super::operation::position_in_path;
 use super::{Builder, schema};
+use crate::constraints::Constraint;
 
 impl<'c> Builder<'c, '_> {
     /// Adds a parameter to its operation.
@@ -94,13 +96,16 @@ impl<'c> Builder<'c, '_> {
                 content,
                 ends_with_done,
                 refuses_other_parts,
+                has_quoted_strings,
                 rust: _,
-                has_quoted_strings: _,
             } = media;
             let mut content =
                 Node { role: Role::Media(media_type.clone()), ..self.content(content) };
             if *ends_with_done {
                 content.value(Topic::Content, Some("server-sent events that end with `[DONE]`"));
+            }
+            if *has_quoted_strings {
+                content.value("encoding of strings", Some("JSON"));
             }
             if *refuses_other_parts {
                 content.value(Topic::Content, Some("multipart without other parts"));
@@ -154,6 +159,8 @@ impl<'c> Builder<'c, '_> {
             media_type,
             content,
             repeated,
+            min_items,
+            max_items,
             presence,
             headers,
             name,
@@ -166,6 +173,7 @@ impl<'c> Builder<'c, '_> {
         node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
         node.data.media_type = Some(media_type.clone());
         node.state(Topic::Repeatable, *repeated);
+        range(&mut node, *min_items, *max_items, [Constraint::MinItems, Constraint::MaxItems]);
         self.headers(&mut node, headers);
         let content = self.content(content);
         node.part(Part::Schema, self.graph.add(content));

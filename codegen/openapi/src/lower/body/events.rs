@@ -13,7 +13,6 @@
 use super::super::context::Lowering;
 use super::super::media_type::{Family, essence, family};
 use super::super::names::{Claim, Scope};
-use super::super::overlay;
 use super::super::schema::{Hint, literal};
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
@@ -115,8 +114,7 @@ pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -
     })
 }
 
-/// Returns true if the events of type `ty` are JSON strings, and warns that a server sends them as
-/// text.
+/// Returns true if the events of type `ty` are JSON strings.
 pub(super) fn has_quoted_strings<'a>(
     lowering: &mut Lowering<'a>,
     medium: &Medium<'_, 'a>,
@@ -127,28 +125,11 @@ pub(super) fn has_quoted_strings<'a>(
     let mut kinds = innermost_variants(lowering, event);
     kinds.retain(|kind| !is_last_event(lowering, *kind, event));
 
-    let string_schema = |kind: Node<'a>| {
-        let data = field(lowering, "data", kind, event).filter(|data| has_json(lowering, *data))?;
-        lowering.keyword(data, "contentSchema")
+    let is_quoted = |kind: &Node<'a>| {
+        let data = field(lowering, "data", *kind, event).filter(|data| has_json(lowering, *data));
+        data.is_some_and(|data| lowering.keyword(data, "contentSchema").is_some())
     };
-    let schemas: Vec<_> =
-        kinds.into_iter().map(string_schema).collect::<Option<_>>().unwrap_or_default();
-    let Some(first) = schemas.first() else { return false };
-
-    if medium.direction.response && !lowering.options.has_no_server {
-        let workspace = lowering.resolver.workspace();
-        let targets = schemas.iter().filter_map(|schema| overlay::target(workspace, *schema));
-        let mut actions: Vec<String> = targets.map(|path| overlay::remove_at(&path)).collect();
-        actions.dedup();
-
-        let message = "these events are described as JSON strings, but the server sends plain text";
-        lowering.diagnostics.push(
-            Diagnostic::warning(codes::operation::UNQUOTED_EVENTS, message)
-                .at(first.place(), "this string is sent without quotes or escapes")
-                .help_with_actions("remove `contentSchema` to send each event as `Json`", &actions),
-        );
-    }
-    true
+    !kinds.is_empty() && kinds.iter().all(is_quoted)
 }
 
 /// The variants among which `[DONE]` is looked for. For a progenitor-style client, it is a value

@@ -109,8 +109,7 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     report_unenforced(lowering, found);
 }
 
-/// Reports keywords that apply to the items of a list together. A list without items has no part,
-/// so it is absent, and `minItems: 1` always holds.
+/// Reports keywords that apply to the items of a list together, other than its length.
 fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
     let mut schemas = lowering.alternatives(schema);
     if schemas != [schema] {
@@ -118,23 +117,34 @@ fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
     }
     let mut found: Vec<Node<'a>> = Vec::new();
     for conjunct in schemas.into_iter().flat_map(|one| lowering.conjuncts(one)) {
-        found.extend(
-            conjunct.get("minItems").filter(|node| node.as_u64().is_some_and(|least| least > 1)),
-        );
         found.extend(conjunct.get("uniqueItems").filter(|node| node.as_bool() == Some(true)));
         found.extend(
-            ["maxItems", "contains", "prefixItems"]
-                .into_iter()
-                .filter_map(|keyword| conjunct.get(keyword)),
+            ["contains", "prefixItems"].into_iter().filter_map(|keyword| conjunct.get(keyword)),
         );
     }
     report_unenforced(lowering, found);
 }
 
+/// The fewest and the most parts that any alternative of a list allows. A list without items has
+/// no part, so it's absent, and `minItems: 1` always holds.
+fn item_limits<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> (Option<u64>, Option<u64>) {
+    let (mut fewest, mut most) = (u64::MAX, 0);
+    for alternative in lowering.alternatives(schema) {
+        let conjuncts = [schema, alternative].map(|one| lowering.conjuncts(one)).concat();
+        let limits = |keyword| conjuncts.iter().filter_map(move |one| one.get(keyword)?.as_u64());
+        let (min, max) = match items(lowering, alternative) {
+            Some(_) => (limits("minItems").max(), limits("maxItems").min()),
+            None => (None, Some(1)),
+        };
+        fewest = fewest.min(min.unwrap_or(0));
+        most = most.max(max.unwrap_or(u64::MAX));
+    }
+    ((fewest > 1).then_some(fewest), (most < u64::MAX).then_some(most))
+}
+
 fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
     /// A tolerant client ignores these in every other body too.
-    const LIMITS: &[&str] =
-        &["minItems", "maxItems", "uniqueItems", "contains", "minProperties", "maxProperties"];
+    const LIMITS: &[&str] = &["uniqueItems", "contains", "minProperties", "maxProperties"];
 
     for node in keywords {
         let keyword = node.key().unwrap_or_default();
@@ -165,9 +175,12 @@ fn part<'a>(
 ) -> Result<Part, Reported> {
     let docs = lowering.schema_docs(property.schema);
     let items = repeated(lowering, property.schema);
-    if items.is_some() {
+    let (min_items, max_items) = if items.is_some() {
         across_items(lowering, property.schema);
-    }
+        item_limits(lowering, property.schema)
+    } else {
+        (None, None)
+    };
     // A file or a list that is `null` has no part.
     let is_null_missing = (items.is_some() || lowering.is_binary(property.schema))
         && is_union_with_null(lowering, property.schema);
@@ -209,6 +222,8 @@ fn part<'a>(
         content,
         json_kind,
         repeated: items.is_some(),
+        min_items,
+        max_items,
         presence,
         headers,
     })

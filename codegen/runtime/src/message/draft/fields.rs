@@ -1,12 +1,12 @@
 //! Writing the parameters and header fields of a message.
 
 use super::overlap::add_once;
-use super::{Draft, add};
+use super::{Direction, Draft, add};
 use crate::json::encoding::written_into;
 use crate::json::{Encode, Kind, Tape, Value, error_text};
 use crate::message::percent::{Keep, Plus, decode, is_cookie_octet, push};
 use crate::message::segments::{self, has_dot_segment};
-use crate::message::unrepresentable::objection;
+use crate::message::unrepresentable::{dropped_null, objection};
 use crate::message::write_style::{encoded, pairs, scalar, text};
 use crate::message::{Parameter, Place, Style};
 use http::{HeaderName, HeaderValue};
@@ -94,8 +94,8 @@ impl Draft {
             return cookies
                 .for_each(|cookie| self.header(parameter, cookie.as_deref().map(str::as_bytes)));
         }
-        if let Some(objection) = objection(parameter, value) {
-            return self.fault(parameter, objection);
+        if let Some(objection) = self.objection(parameter, value) {
+            return self.fault(parameter, &objection);
         }
         match parameter.place {
             Place::Path if parameter.is_passed => {
@@ -136,6 +136,17 @@ impl Draft {
         for (name, text) in &pairs {
             add(list, separator, name, text);
         }
+    }
+
+    /// The reason why a value can't be written. A request can't drop a property's `null` either,
+    /// since that could widen a filter, or leave a value in place that should be cleared.
+    pub(super) fn objection(&self, parameter: &Parameter, value: Value<'_>) -> Option<String> {
+        if self.direction == Direction::Request
+            && let Some(name) = dropped_null(parameter.style, value)
+        {
+            return Some(format!("has `null` in `{name}`, which its style cannot represent"));
+        }
+        objection(parameter, value).map(str::to_owned)
     }
 
     pub(super) fn fault(&mut self, parameter: &Parameter, message: &str) {

@@ -4,9 +4,10 @@ mod fields;
 mod labeled;
 mod overlap;
 
+use super::cookies::keeping_cookies;
 use super::media::{essence, parameter};
 use super::show::{HeaderNames, Length};
-use super::unrepresentable::objection;
+use super::unrepresentable::null_properties;
 use super::write_style::{exploded, members, pairs, scalar};
 use super::{Format, Media, Parameter, Statuses, charset};
 use crate::json::encoding::written_into;
@@ -81,6 +82,8 @@ pub struct Draft {
     /// True once an object has been written. Only its properties can overlap with other parameters,
     /// so most requests skip that check.
     may_overlap: bool,
+    /// True if the content is text, and its value is `null`.
+    pub(super) is_null_text: bool,
     /// The code, if the message is a coded problem.
     pub(crate) code: Option<&'static str>,
     /// The path of the request that this message responds to.
@@ -176,7 +179,8 @@ impl Draft {
     /// Sets content that is already encoded.
     pub(crate) fn whole(&mut self, media_type: &'static str, format: Format, bytes: Vec<u8>) {
         let media_type = Media::new(media_type, format).written();
-        self.set(media_type, Payload::Whole(labeled::fit(bytes, format, media_type).into()));
+        let (bytes, media_type) = labeled::fit(bytes, format, media_type);
+        self.set(media_type, Payload::Whole(bytes.into()));
     }
 
     /// Writes text content.
@@ -184,6 +188,10 @@ impl Draft {
         let json = self.written(value).into_bytes();
         let text =
             Tape::new(&json).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
+        self.is_null_text = json == b"null";
+        if self.is_null_text && self.direction == Direction::Request {
+            self.faults.push("the body is `null`, which text cannot represent".to_owned());
+        }
         let text = text.unwrap_or_default();
         let media_type = Media::new(media_type, Format::text()).written();
         // Without the parameter, many recipients assume ISO-8859-1. ASCII is the same in both, and
@@ -247,12 +255,22 @@ impl Draft {
         if value.kind() != Kind::Object {
             return form;
         }
+        // NaN is written as `null` too, and already has its fault.
+        if self.direction == Direction::Request && self.faults.is_empty() {
+            let is_omitted =
+                |name: &str| fields.iter().any(|own| own.name == name && own.is_nullable);
+            let lost = null_properties(value).filter(|name| !is_omitted(name));
+            self.faults.extend(
+                lost.map(|name| format!("field `{name}` is `null`, which a form cannot represent")),
+            );
+        }
+
         let others = Parameter::others_of(fields);
         for (member, value) in members(value) {
             let described = fields.iter().find(|field| field.name == member);
             if let Some(field) = described {
-                if let Some(objection) = objection(field, value) {
-                    self.fault(field, objection);
+                if let Some(objection) = self.objection(field, value) {
+                    self.fault(field, &objection);
                 }
                 pairs(field, value)
                     .iter()
@@ -358,7 +376,7 @@ impl Draft {
             .then(|| HeaderValue::from_str(&self.cookies))
             .and_then(Result::ok)
         {
-            headers.insert(COOKIE, cookies);
+            keeping_cookies(&mut headers, |headers| drop(headers.insert(COOKIE, cookies)));
         }
         headers
     }

@@ -1,12 +1,13 @@
 //! The macro for multipart bodies.
 
 /// Declares a struct with a field for each part. With `closed`, a server refuses other parts.
+/// `repeated[2, 3]` limits the length of a list.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! multipart {
     ($(#[$meta:meta])* pub struct $name:ident $(, $closed:ident)? {
         $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident($($setting:expr)?))*
-            => $presence:ident $($read:ident $(($($given:tt)*))?)?,)*
+            => $presence:ident $([$min:expr, $max:expr])? $($read:ident $(($($given:tt)*))?)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
         $(#[$meta])*
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
@@ -27,7 +28,7 @@ macro_rules! multipart {
         impl $crate::message::Read for $name {
             #[allow(unused_variables, reason = "a body may have no parts")]
             fn read(r: &mut $crate::message::Reader<'_>) -> Option<Self> {
-                $(let $field = $crate::__read_part!(r $presence $format $($read $(($($given)*))?)?);)*
+                $(let $field = $crate::__read_part!(r $presence [$($min, $max)?] $format $($read $(($($given)*))?)?);)*
                 Some(Self { $($field: $crate::__taken!($presence $field),)* })
             }
         }
@@ -64,13 +65,16 @@ macro_rules! __part {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __read_part {
-    ($r:ident required bytes) => { $r.required_bytes() };
-    ($r:ident optional bytes) => { $r.optional_bytes() };
-    ($r:ident repeated bytes) => { $r.repeated_bytes() };
-    ($r:ident some bytes) => { $r.some_bytes() };
-    ($r:ident repeated $format:ident $read:ident $(($($given:tt)*))?) => { $r.repeated(|value| value.$read($($($given)*)?)) };
-    ($r:ident some $format:ident $read:ident $(($($given:tt)*))?) => { $r.some(|value| value.$read($($($given)*)?)) };
-    ($r:ident $presence:ident $format:ident $read:ident $(($($given:tt)*))?) => {
+    ($r:ident required [] bytes) => { $r.required_bytes() };
+    ($r:ident optional [] bytes) => { $r.optional_bytes() };
+    ($r:ident repeated [] $($rest:tt)*) => { $crate::__read_part!($r repeated [0, usize::MAX] $($rest)*) };
+    ($r:ident some [] $($rest:tt)*) => { $crate::__read_part!($r some [0, usize::MAX] $($rest)*) };
+    ($r:ident repeated [$min:expr, $max:expr] bytes) => { $r.repeated_bytes(($min, $max)) };
+    ($r:ident some [$min:expr, $max:expr] bytes) => { $r.some_bytes(($min, $max)) };
+    ($r:ident $many:ident [$min:expr, $max:expr] $format:ident $read:ident $(($($given:tt)*))?) => {
+        $r.$many(($min, $max), |value| value.$read($($($given)*)?))
+    };
+    ($r:ident $presence:ident [] $format:ident $read:ident $(($($given:tt)*))?) => {
         match $r.$presence() { Some(value) => value.$read($($($given)*)?), None => None }
     };
 }
@@ -83,7 +87,10 @@ macro_rules! __write_part {
     ($w:ident optional $format:ident $part:literal $media:literal $value:expr) => {
         if let Some(value) = $value { $crate::__write_part!($w required $format $part $media value); }
     };
+    ($w:ident $many:ident bytes $part:literal $media:literal $value:expr) => {
+        for value in $value { $w.file($part, $media, value); }
+    };
     ($w:ident $many:ident $format:ident $part:literal $media:literal $value:expr) => {
-        for value in $value { $crate::__write_part!($w required $format $part $media value); }
+        for value in $value { $w.item($part, |part| part.$format($media, value)); }
     };
 }

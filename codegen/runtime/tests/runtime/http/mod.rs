@@ -22,6 +22,7 @@ mod encoded_paths;
 mod failure_advice;
 mod faulty_proxy;
 mod files;
+mod foreign;
 mod gate;
 mod guards;
 mod harness;
@@ -33,6 +34,7 @@ mod memory;
 #[cfg(target_os = "linux")]
 mod memory_cap;
 mod mounting;
+mod nulls;
 mod oauth;
 mod operations;
 mod outcomes;

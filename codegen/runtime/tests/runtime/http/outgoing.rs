@@ -38,7 +38,7 @@ fn measure(body: Ratios) -> Measure {
     Measure { id: 1, ratio: None, note: None, body: Some(body) }
 }
 
-async fn send<Q: Request + Write + Send + 'static>(
+pub(super) async fn send<Q: Request + Write + Send + 'static>(
     request: Q,
     configure: fn(Client) -> Client,
 ) -> Result<http::Request<bytes::Bytes>, Error<PingError>> {
@@ -48,7 +48,7 @@ async fn send<Q: Request + Write + Send + 'static>(
     Ok(double.requests::<Q>().remove(0))
 }
 
-async fn refusal(
+pub(super) async fn refusal(
     request: impl Request + Write + Send + 'static,
     configure: fn(Client) -> Client,
 ) -> Vec<String> {

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Content, Kind, Method, ParameterStyle, PathPart, Place, Status};
+use counterpart_model::{Content, Kind, Method, ParameterStyle, PathPart, Place, Status, Types};
 use counterpart_values::Validator;
 use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, is_reading, item_paths};
@@ -124,12 +124,16 @@ impl<'c> Tester<'_, 'c> {
         );
         changes
             .extend(examples.iter().map(|example| Change::new(Intent::Unusual, example.clone())));
+        let types = &self.session.known.contract.types;
+        changes.retain(|change| !omits_nullable_field(types, input, &change.value));
         let mut trials: Vec<Trial<'c>> = changes
             .into_iter()
             .filter_map(|change| self.classify(base, index, input, change))
             .collect();
         let method = base.layout.operation.method;
-        if !is_empty_when_omitted(&self.session.known.validator, method, input) {
+        if !is_empty_when_omitted(&self.session.known.validator, method, input)
+            && !is_null_when_omitted(types, input)
+        {
             trials.extend(omission(base, index, input));
         }
         self.relax_for_protos(input, &mut trials);
@@ -263,6 +267,24 @@ fn is_empty_when_omitted(validator: &Validator<'_>, method: Method, input: &Inpu
         && parameter.style == (ParameterStyle::Form { explode: true })
         && matches!(parameter.kind, Kind::Object(..))
         && validator.check(&input.ty, &Value::Object(serde_json::Map::new())).is_ok()
+}
+
+/// Returns true if a server may read a missing input as `null`.
+fn is_null_when_omitted(types: &Types, input: &Input<'_>) -> bool {
+    match input.carrier {
+        Carrier::Parameter(parameter) => parameter.is_null_if_missing(types),
+        Carrier::Part(part) => part.is_null_if_missing(types),
+        Carrier::Body(_) => false,
+    }
+}
+
+/// Like [`is_null_when_omitted`], for a field that a form's value is missing.
+fn omits_nullable_field(types: &Types, input: &Input<'_>, value: &Value) -> bool {
+    let Carrier::Body(media) = input.carrier else { return false };
+    let Content::Form { ty, fields, .. } = &media.content else { return false };
+    fields
+        .iter()
+        .any(|field| value.get(&field.wire).is_none() && field.is_null_if_missing(types, ty))
 }
 
 /// The request without an input.

@@ -1,0 +1,92 @@
+//! Requests whose filters, `null`s and lists of parts a mock reads as a generated server does.
+
+use counterpart_mock::Mock;
+
+use crate::support::{mock, send};
+
+/// A mock whose operations at `/` have these keys.
+fn accepting(keys: &str) -> Mock {
+    let operation = format!("{{ {keys}, responses: {{ '204': {{ description: Done. }} }} }}");
+    mock(&format!("paths: {{ /: {{ get: {operation}, delete: {operation} }} }}"))
+}
+
+fn with_body(media_type: &str, keywords: &str) -> Mock {
+    let content = format!("{media_type}: {{ schema: {{ type: object, {keywords} }} }}");
+    let body = format!("requestBody: {{ required: true, content: {{ {content} }} }}");
+    mock(&format!(
+        "paths: {{ /: {{ post: {{ {body}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+    ))
+}
+
+/// Each part is written as the end of its `Content-Disposition`, and has no content.
+async fn upload(mock: &Mock, parts: &[&str]) -> u16 {
+    let part = |name| format!("--b\r\nContent-Disposition: form-data; name={name}\r\n\r\n\r\n");
+    let parts: String = parts.iter().map(part).collect();
+    let request = format!("POST /\nContent-Type: multipart/form-data; boundary=b\n\n{parts}--b--");
+    send(mock, &request).await.status
+}
+
+#[tokio::test]
+async fn a_write_refuses_a_deep_object_with_only_undeclared_properties() {
+    for required in [true, false] {
+        let schema = "{ type: object, properties: { status: { type: string } } }";
+        let mock = accepting(&format!(
+            "parameters: [{{ name: filter, in: query, required: {required}, style: deepObject, schema: {schema} }}]"
+        ));
+        for (request, status) in [
+            ("DELETE /?filter[stauts]=done", 400),
+            ("DELETE /?filter[status]=done&filter[new]=1", 204),
+            ("DELETE /?filter=", 204),
+            ("GET /?filter[stauts]=done", 204),
+        ] {
+            assert_eq!(send(&mock, request).await.status, status, "{request}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_missing_required_value_is_null_if_its_schema_allows_that() {
+    for (ty, status) in [("[string, 'null']", 204), ("string", 400)] {
+        let schema = format!("{{ type: {ty} }}");
+        for place in ["query", "header", "cookie"] {
+            let mock = accepting(&format!(
+                "parameters: [{{ name: note, in: {place}, required: true, schema: {schema} }}]"
+            ));
+            assert_eq!(send(&mock, "GET /").await.status, status, "{ty} in {place}");
+        }
+
+        let keywords = format!("required: [note], properties: {{ note: {schema} }}");
+        let form = with_body("application/x-www-form-urlencoded", &keywords);
+        let request = "POST /\nContent-Type: application/x-www-form-urlencoded\n\n";
+        assert_eq!(send(&form, request).await.status, status, "{ty}");
+        assert_eq!(upload(&with_body("multipart/form-data", &keywords), &[]).await, status, "{ty}");
+    }
+}
+
+#[tokio::test]
+async fn a_list_of_parts_keeps_its_limits() {
+    const UNCHOSEN: &str = "a; filename=\"\"";
+    for (items, part) in
+        [("{ type: string }", "a"), ("{ type: string, format: binary }", "a; filename=a")]
+    {
+        let list = format!("{{ type: array, minItems: 2, maxItems: 3, items: {items} }}");
+        for schema in [format!("{{ anyOf: [{list}, {{ type: 'null' }}] }}"), list] {
+            let mock = with_body("multipart/form-data", &format!("properties: {{ a: {schema} }}"));
+            for (count, status) in [(0, 204), (1, 400), (2, 204), (3, 204), (4, 400)] {
+                let parts = [vec![part; count], vec![UNCHOSEN]].concat();
+                assert_eq!(upload(&mock, &parts).await, status, "{count} for {schema}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_single_file_is_valid_next_to_a_list_with_limits() {
+    let file = "{ type: string, format: binary }";
+    let schema =
+        format!("oneOf: [{file}, {{ type: array, minItems: 2, maxItems: 2, items: {file} }}]");
+    let mock = with_body("multipart/form-data", &format!("properties: {{ a: {{ {schema} }} }}"));
+    for (count, status) in [(1, 204), (2, 204), (3, 400)] {
+        assert_eq!(upload(&mock, &vec!["a; filename=a"; count]).await, status, "{count}");
+    }
+}

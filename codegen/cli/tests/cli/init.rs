@@ -90,7 +90,7 @@ fn no_file_has_a_name_that_windows_reserves() {
 }
 
 #[test]
-fn a_read_only_part_of_a_request_is_optional() {
+fn a_read_only_part_of_a_clients_request_is_optional() {
     let root = package("init-read-only-part");
     let document = "openapi: 3.1.0
 info: { title: Books, version: 1.0.0 }
@@ -108,7 +108,7 @@ paths:
 ";
     write_if_changed(&root.join("openapi.yaml"), document);
 
-    run(&root, "init openapi.yaml", 0);
+    run(&root, "init openapi.yaml --only client", 0);
 
     let operations = read(&root, "api/src/operations.rs");
     assert!(operations.contains("pub id: Option<i64>"), "{operations}");

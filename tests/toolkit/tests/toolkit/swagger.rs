@@ -5,6 +5,7 @@
 use axum::body::Bytes;
 use axum::http::Request;
 use counterpart::Body;
+use counterpart::UndeclaredProperties;
 use counterpart::client::TestDouble;
 use generated::client::Client;
 use generated::operations::{
@@ -132,7 +133,7 @@ async fn a_discriminator_names_the_schema_and_nullable_properties_are_null() {
     double.respond::<ReplacesRequest>(200, &Vec::<Pet>::new());
     let client = Client::new(double.clone());
     for pet in [
-        Pet::Dog(Dog { owner: None, note: None }),
+        Pet::Dog(Dog { owner: None, note: None, additional: UndeclaredProperties::default() }),
         Pet::Cat(Cat::new("Ada")),
         Pet::Pet(PetBase::default()),
     ] {

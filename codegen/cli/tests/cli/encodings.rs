@@ -38,7 +38,7 @@ fn byte_order_marks_and_line_ends_change_nothing() {
     fs::create_dir(root.join("api")).unwrap();
     let documents = encodings.map(|encode| {
         FILES.iter().for_each(|(path, text)| fs::write(root.join(path), encode(text)).unwrap());
-        run(&root, "publish", 0);
+        run(&root, "publish openapi.yaml", 0);
         run(&root, "generate --output api", 0);
         read(&root, "api/openapi.json")
     });

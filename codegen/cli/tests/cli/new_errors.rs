@@ -15,7 +15,6 @@ use crate::workspace::run;
 
 const SERVER: &str = "generate openapi.yaml --output server";
 const CLIENT: &str = "generate openapi.yaml --output client --only client";
-const SDK: &str = "generate openapi.yaml --output sdk --sdk";
 
 const DONE: &str = "responses: { '204': { description: Done. } }";
 
@@ -64,11 +63,10 @@ fn a_slip_in_security_stops_a_server_but_not_a_client() {
             let other = format!("{{ security: [{{ token: [] }}], delete: {{ {DONE} }} }}");
             write_if_changed(&root.join("item.yaml"), &other);
 
-            for command in [SERVER, "check openapi.yaml"] {
+            for command in [SERVER, &format!("check openapi.yaml --accept {code}")] {
                 let printed = run(&root, command, 1);
                 assert_eq!(printed.matches(&format!("error[{code}]")).count(), 1, "{printed}");
             }
-            run(&root, &format!("{SERVER} --accept {code}"), 1);
             assert!(!root.join("server").exists());
             run(&root, CLIENT, 0);
         }
@@ -120,10 +118,15 @@ fn an_overlay_that_misses_stops_servers_and_sdks_unless_it_is_accepted() {
         ("$.paths.*['put','delete']", "CP0044"),
     ] {
         let root = overlaid("misses", &format!("{{ target: {target:?}, remove: true }}"));
-        for command in [SERVER, SDK] {
-            let command = format!("{command} --overlay overlay.yaml");
+        for (directory, kind) in [("server", ""), ("sdk", "sdk = true")] {
+            let options =
+                format!("document = '../openapi.yaml'\noverlay = '../overlay.yaml'\n{kind}");
+            let file = root.join(directory).join("counterpart.toml");
+            let command = format!("generate --output {directory}");
+            write_if_changed(&file, &options);
             assert!(run(&root, &command, 1).contains(&format!("error[{code}]")), "{target}");
-            run(&root, &format!("{command} --accept {code}"), 0);
+            write_if_changed(&file, &format!("{options}\naccept = '{code}'"));
+            run(&root, &command, 0);
         }
         let printed = run(&root, &format!("{CLIENT} --overlay overlay.yaml"), 0);
         assert!(printed.contains(&format!("warning[{code}]")), "{printed}");
@@ -143,12 +146,11 @@ fn an_ambiguous_or_erasing_action_stops_everyone() {
         (r#"{ target: "$.paths['/jars'].*", update: { deprecated: true } }"#, "CP0040"),
     ] {
         let root = overlaid("erasing", action);
-        for command in [SERVER, CLIENT] {
-            let printed =
-                run(&root, &format!("{command} --overlay overlay.yaml --accept {code}"), 1);
+        for command in [SERVER, CLIENT, &format!("check openapi.yaml --accept {code}")] {
+            let printed = run(&root, &format!("{command} --overlay overlay.yaml"), 1);
             assert!(printed.contains(&format!("error[{code}]")), "{printed}");
             assert!(
-                printed.contains("overlay.yaml:2") && !printed.contains("warning"),
+                printed.contains("overlay.yaml:2") && !printed.contains("warning["),
                 "{printed}"
             );
         }
@@ -207,18 +209,18 @@ fn the_pull_request_that_upgrades_is_compared_with_the_versions_before_it() {
         ],
     );
     let printed = run(&root, "generate --output api", 0);
-    assert!(printed.contains("since 1.0.0"), "{printed}");
+    assert!(printed.contains("since version 1.0.0"), "{printed}");
 
     // The old schema is only known if its file is still read.
     for old in [
-        "HEAD --workspace",
+        "HEAD: --workspace",
         "HEAD:openapi.yaml openapi.yaml",
         "published/1.0.0/openapi.yaml openapi.yaml",
     ] {
         let printed = run(&root, &format!("diff {old}"), 1);
         assert!(printed.contains("from string to integer"), "{old}: {printed}");
     }
-    assert!(run(&root, "check", 0).contains("from string to integer"));
+    assert!(run(&root, "check openapi.yaml", 0).contains("from string to integer"));
 }
 
 #[test]

@@ -228,16 +228,17 @@ fn mappings_and_texts() {
 #[test]
 fn invalid_files_are_reported_once_if_used() {
     let contract = Contract::new(&[
-        ("openapi.yaml", "openapi: 3.1.0\nA: { $ref: 'b.yaml#/x' }\nB: { $ref: 'b.yaml#/y' }\n"),
+        (
+            "openapi.yaml",
+            "openapi: 3.1.0\ndefinitions: { A: { $ref: 'b.yaml#/x' }, B: { $ref: 'b.yaml#/y' } }",
+        ),
         ("b.yaml", "x: [\n"),
     ]);
     assert!(contract.diagnostics.is_empty());
     let resolver = Resolver::new(&contract.workspace, contract.version);
     let mut diagnostics = Diagnostics::default();
-    for member in contract.workspace.root().members() {
-        if member.value.is_object() {
-            assert_eq!(resolver.follow(member.value, Position::Schema, &mut diagnostics), None);
-        }
+    for member in contract.workspace.root().get("definitions").unwrap().members() {
+        assert_eq!(resolver.follow(member.value, Position::Schema, &mut diagnostics), None);
     }
     assert_eq!(diagnostics.len(), 1);
 }

@@ -22,35 +22,9 @@ impl Build {
     ///     .compile();
     /// ```
     ///
-    /// # Responses without items
-    ///
-    /// Some servers report failures with a 200 status, which mustn't be mistaken for the end of the
-    /// list. A response without items therefore fails with `NotAPage` if `error` or `errors` is
-    /// non-empty, `ok` or `success` is `false`, or `status` is `"error"`.
-    ///
-    /// It also fails because of a top-level `code`, `errcode`, `error_code`, `errorCode`,
-    /// `status_code`, `statusCode` or `status` when:
-    ///
-    /// - The code is negative or between 400 and 599, with or without quotes. This also
-    ///   applies to `Code`, `ErrorCode` and `StatusCode`, but not to text such as `"00501"`.
-    /// - The item array is missing or `null`, and `status` is `error`, `fail`, `failed` or
-    ///   `failure`, in any letter case.
-    /// - The code differs from the last non-empty page, unless both values are absent, 0 or between
-    ///   200 and 299. Here, `status` only counts if it's `"fail"` or at least 400.
-    ///
-    /// Repeating the previous page's code or `status` is never a failure. With page numbers,
-    /// offsets or last item IDs, the codes 400, 404, 416, 422 and `"fail"` simply end the list,
-    /// unless a flag or count indicated that the page exists. At the start of the list, only 404
-    /// and 416 do.
-    ///
-    /// If the item array is missing entirely, the response also fails with `NotAPage` when:
-    ///
-    /// - It only contains undeclared properties, as in `{"message":"try again"}`.
-    /// - It contains a non-empty, undeclared array that didn't appear alongside the item array on
-    ///   an earlier page. This doesn't apply if the response's flag ends a non-empty list, and
-    ///   `warnings`, `links` and `schemas` are ignored.
-    /// - `more`, `done`, `page-count` or `total` indicated that this page exists, but it contains
-    ///   none of the four, as in `{}`. A cursor alone doesn't indicate that a page exists.
+    /// Some servers report failures with a 200 status, so a response without items fails with
+    /// `NotAPage` if it looks like one. See "Empty pages and errors" in the `counterpart.toml`
+    /// reference, and [`PageRule::success_code`].
     #[doc(alias = "pagination")]
     #[must_use]
     pub fn pages(mut self, rule: PageRule) -> Self {

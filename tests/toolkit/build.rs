@@ -63,13 +63,16 @@ fn openapi() {
     construct("values", "values-client").sides(Sides::Client).compile();
 }
 
-/// Malformed `security` affects each side of a crate differently.
+/// Each side of a crate reads `security`, and only a client tolerates a malformed one.
 fn security() {
-    for (name, sides) in
-        [("vault", Sides::Both), ("vault-client", Sides::Client), ("vault-server", Sides::Server)]
-    {
-        construct("security", name).sides(sides).accept("CP1501").accept("CP1581").compile();
-    }
+    construct("security", "vault").compile();
+    construct("security", "vault-server").sides(Sides::Server).compile();
+    construct("security", "vault-client")
+        .overlay("constructs/overlays/malformed-security.yaml")
+        .sides(Sides::Client)
+        .accept("CP1501")
+        .accept("CP1581")
+        .compile();
 }
 
 /// A server and a client use one module of types.

@@ -1,10 +1,9 @@
-# Every shape of `security`, valid or not, as an operation and as a webhook.
+# Every valid shape of `security`, as an operation and as a webhook.
 openapi: 3.1.0
 info: { title: Vault, version: 1.0.0 }
 security: [{ user: [] }]
 x-responses:
   - &done { '204': { description: Done. }, '401': { description: Not signed in. } }
-  - &failing { '204': { description: Done. }, '409': { description: Busy. } }
 paths:
   /unstated: { post: { operationId: unstated, responses: *done } }
   /public: { post: { operationId: public, security: [], responses: *done } }
@@ -21,15 +20,6 @@ paths:
   /half: { post: { operationId: half, security: [{ user: [] }, { key: [], session: [] }], responses: *done } }
   /overlapping: { post: { operationId: overlapping, security: [{ user: [], tenant: [] }, { key: [], tenant: [] }], responses: *done } }
   /certified: { post: { operationId: certified, security: [{ user: [] }, { key: [], certificate: [] }], responses: *done } }
-  /scope: { post: { operationId: scope, security: [{ user: admin }], responses: *done } }
-  /nothing: { post: { operationId: nothing, security: null, responses: *done } }
-  /empty: { post: { operationId: empty, security: {}, responses: *done } }
-  /object: { post: { operationId: object, security: { user: [] }, responses: *failing } }
-  /text: { post: { operationId: text, security: user, responses: *done } }
-  /flag: { post: { operationId: flag, security: true, responses: *done } }
-  /names: { post: { operationId: names, security: [user], responses: *done } }
-  /nested: { post: { operationId: nested, security: [[]], responses: *done } }
-  /hole: { post: { operationId: hole, security: [{ user: [] }, null], responses: *done } }
 webhooks:
   unstated: { post: { operationId: on_unstated, responses: *done } }
   public: { post: { operationId: on_public, security: [], responses: *done } }
@@ -46,15 +36,6 @@ webhooks:
   half: { post: { operationId: on_half, security: [{ user: [] }, { key: [], session: [] }], responses: *done } }
   overlapping: { post: { operationId: on_overlapping, security: [{ user: [], tenant: [] }, { key: [], tenant: [] }], responses: *done } }
   certified: { post: { operationId: on_certified, security: [{ user: [] }, { key: [], certificate: [] }], responses: *done } }
-  scope: { post: { operationId: on_scope, security: [{ user: admin }], responses: *done } }
-  nothing: { post: { operationId: on_nothing, security: null, responses: *done } }
-  empty: { post: { operationId: on_empty, security: {}, responses: *done } }
-  object: { post: { operationId: on_object, security: { user: [] }, responses: *failing } }
-  text: { post: { operationId: on_text, security: user, responses: *done } }
-  flag: { post: { operationId: on_flag, security: true, responses: *done } }
-  names: { post: { operationId: on_names, security: [user], responses: *done } }
-  nested: { post: { operationId: on_nested, security: [[]], responses: *done } }
-  hole: { post: { operationId: on_hole, security: [{ user: [] }, null], responses: *done } }
 components:
   securitySchemes:
     user: { type: http, scheme: bearer }

@@ -1,4 +1,5 @@
-//! Every shape of `security` in `constructs/security.yaml`, on every side that reads it.
+//! Every shape of `security` in `constructs/security.yaml`, on every side that reads it. Only the
+//! client-only crate has the malformed shapes.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -30,7 +31,7 @@ generated!(server_only, "/vault-server/mod.rs");
 /// The expected behavior for one shape.
 struct Row {
     name: &'static str,
-    /// The server's status for a request without credentials. A skipped operation gets a 404.
+    /// The server's status for a request without credentials. A missing operation gets a 404.
     server: u16,
     /// The same for the webhook receiver, in a crate with both sides and in a client-only one.
     receivers: [u16; 2],
@@ -75,14 +76,14 @@ const TABLE: &[Row] = table! {
     overlapping: 401, [401, 401], ALL,                ALL,                Some("tenant");
     certified:   401, [401, 401], Some("user key"),   Some("user key"),   Some("");
     // A malformed scope isn't enforced, but its scheme is.
-    scope:       401, [401, 401], Some("user"),       Some("user"),       Some("");
-    // Callers treat a value that isn't an array like a missing one.
-    nothing:     404, [404, 204], ALL,                ALL,                Some("key tenant");
-    empty:       404, [404, 204], ALL,                ALL,                Some("key tenant");
-    object:      404, [404, 404], ALL,                ALL,                Some("key tenant");
-    text:        404, [404, 404], ALL,                ALL,                Some("key tenant");
-    flag:        404, [404, 404], ALL,                ALL,                Some("key tenant");
-    // An array with a bad entry is skipped on every side.
+    scope:       404, [404, 401], Some("user"),       None,               Some("");
+    // Clients treat a value that isn't an array like a missing one.
+    nothing:     404, [404, 204], ALL,                None,               Some("key tenant");
+    empty:       404, [404, 204], ALL,                None,               Some("key tenant");
+    object:      404, [404, 404], ALL,                None,               Some("key tenant");
+    text:        404, [404, 404], ALL,                None,               Some("key tenant");
+    flag:        404, [404, 404], ALL,                None,               Some("key tenant");
+    // An array with a bad entry is skipped.
     names:       404, [404, 404], None,               None,               None;
     nested:      404, [404, 404], None,               None,               None;
     hole:        404, [404, 404], None,               None,               None;
@@ -135,7 +136,6 @@ macro_rules! server {
             half HalfRequest HalfResult,
             overlapping OverlappingRequest OverlappingResult,
             certified CertifiedRequest CertifiedResult,
-            scope ScopeRequest ScopeResult,
         });
     };
 }
@@ -158,7 +158,6 @@ macro_rules! receiver {
             on_half OnHalfRequest OnHalfResult,
             on_overlapping OnOverlappingRequest OnOverlappingResult,
             on_certified OnCertifiedRequest OnCertifiedResult,
-            on_scope OnScopeRequest OnScopeResult,
             $($more)*
         });
     };
@@ -167,7 +166,12 @@ macro_rules! receiver {
 server!(both, Vault);
 server!(server_only, VaultServer);
 receiver!(both,);
-receiver!(client_only, on_nothing OnNothingRequest OnNothingResult, on_empty OnEmptyRequest OnEmptyResult,);
+receiver!(
+    client_only,
+    on_scope OnScopeRequest OnScopeResult,
+    on_nothing OnNothingRequest OnNothingResult,
+    on_empty OnEmptyRequest OnEmptyResult,
+);
 
 async fn anonymous_status(service: &Service, name: &str) -> u16 {
     let request = Request::post(format!("/{name}")).body(Body::empty()).unwrap();
@@ -262,10 +266,10 @@ macro_rules! call {
 }
 
 macro_rules! call_operation {
-    ($client:expr, $name:expr) => {
+    ($client:expr, $name:expr $(, $more:ident)*) => {
         call!($client, $name, [
             unstated public anonymous optional token key keys either reversed both redundant pair
-            half overlapping certified scope nothing empty object text flag
+            half overlapping certified $($more)*
         ])
     };
 }
@@ -274,8 +278,7 @@ macro_rules! send_webhook {
     ($sender:expr, $name:expr) => {
         call!($sender, $name, [
             on_unstated on_public on_anonymous on_optional on_token on_key on_keys on_either
-            on_reversed on_both on_redundant on_pair on_half on_overlapping on_certified on_scope
-            on_nothing on_empty on_object on_text on_flag
+            on_reversed on_both on_redundant on_pair on_half on_overlapping on_certified
         ])
     };
 }
@@ -291,10 +294,13 @@ async fn callers_send_the_same_credentials_whichever_sides_their_crate_has() {
         with_credentials!(both::webhooks::sender::Sender::new(peer.subscriber())),
         with_credentials!(server_only::webhooks::sender::Sender::new(peer.subscriber())),
     );
-    for Row { name, client, sender, .. } in TABLE {
-        call_operation!(clients.0, *name);
+    for Row { name, server, client, sender, .. } in TABLE {
+        call_operation!(clients.1, *name, scope, nothing, empty, object, text, flag);
         assert_eq!(peer.take().as_deref(), *client, "{name}");
-        call_operation!(clients.1, *name);
+        if *server == 404 {
+            continue;
+        }
+        call_operation!(clients.0, *name);
         assert_eq!(peer.take().as_deref(), *client, "{name}");
 
         send_webhook!(senders.0, *name);
@@ -306,18 +312,11 @@ async fn callers_send_the_same_credentials_whichever_sides_their_crate_has() {
 
 #[test]
 fn callers_have_no_method_for_an_array_with_a_bad_entry() {
-    let sources = [
-        include_str!(concat!(env!("OUT_DIR"), "/vault/client.rs")),
-        include_str!(concat!(env!("OUT_DIR"), "/vault-client/client.rs")),
-        include_str!(concat!(env!("OUT_DIR"), "/vault/webhooks/sender.rs")),
-        include_str!(concat!(env!("OUT_DIR"), "/vault-server/webhooks/sender.rs")),
-    ];
-    for source in sources {
-        let methods = source.split("pub fn ").filter_map(|rest| Some(rest.split_once('(')?.0));
-        let methods: BTreeSet<_> = methods.map(|name| name.trim_start_matches("on_")).collect();
-        for row in TABLE {
-            assert_eq!(methods.contains(row.name), row.client.is_some(), "{}", row.name);
-        }
+    let source = include_str!(concat!(env!("OUT_DIR"), "/vault-client/client.rs"));
+    let methods = source.split("pub fn ").filter_map(|rest| Some(rest.split_once('(')?.0));
+    let methods: BTreeSet<_> = methods.collect();
+    for row in TABLE {
+        assert_eq!(methods.contains(row.name), row.client.is_some(), "{}", row.name);
     }
 }
 
@@ -341,11 +340,11 @@ fn an_undefined_scheme_is_skipped_on_every_side() {
 #[tokio::test]
 async fn a_forwarding_client_never_falls_back_to_its_own_key() {
     let peer = Peer::responding(204);
-    let own = with_credentials!(both::client::Client::new(peer.clone()));
+    let own = with_credentials!(client_only::client::Client::new(peer.clone()));
     for token in [Some("Bearer caller"), None] {
         let client = own.with_token_from(&Incoming(token));
         for Row { name, forwarding, .. } in TABLE {
-            call_operation!(client, *name);
+            call_operation!(client, *name, scope, nothing, empty, object, text, flag);
             let Some(sent) = peer.take() else { continue };
             let is_public = ["public", "anonymous"].contains(name);
             assert_eq!(sent.starts_with("caller"), token.is_some() && !is_public, "{name}");
@@ -370,19 +369,6 @@ async fn a_401_names_the_way_to_send_an_omitted_key() {
     ] {
         client.either().await.unwrap_err();
         assert_eq!(peer.take().unwrap(), "caller key");
-    }
-}
-
-#[tokio::test]
-async fn the_errors_of_a_skipped_operation_stay_out_of_documented_error() {
-    let client = both::client::Client::new(Peer::responding(409));
-    let error = client.object().await.unwrap_err();
-    assert_eq!(error.problem(), Some(&both::operations::ObjectError::Conflict));
-
-    // This match is exhaustive.
-    match both::DocumentedError::from_error(&error) {
-        None => {}
-        Some(both::DocumentedError::Unauthorized) => unreachable!("the status is 409"),
     }
 }
 

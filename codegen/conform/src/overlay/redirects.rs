@@ -122,12 +122,13 @@ fn leads_to_other_spelling(observation: &Observation<'_>) -> bool {
     let Ok(sent) = Url::parse(observation.url) else { return false };
     let target = observation.response.header("location").and_then(|text| sent.join(text).ok());
     let declared = &observation.operation.path.text;
+    let is_plain = declared != "/" && !declared.contains(['?', '#']);
     // The slash may also belong to a parameter's value.
     let is_as_declared = sent.path().ends_with('/') == declared.ends_with('/');
-    target.is_some_and(|target| {
+    let is_respelled = |target: Url| {
         target.origin() == sent.origin() && target.path() == other_spelling(sent.path())
-    }) && is_as_declared
-        && declared != "/"
+    };
+    is_plain && is_as_declared && target.is_some_and(is_respelled)
 }
 
 fn other_spelling(path: &str) -> String {

@@ -190,7 +190,7 @@ fn the_command_for_a_write_repairs_it_with_each_value_in_a_project_with_two_cont
     ] {
         assert!(printed.contains(expected), "{expected}\n{printed}");
     }
-    assert!(!printed.contains("fail ") && !printed.contains("500"), "{printed}");
+    assert!(!printed.contains("fail ") && !printed.contains("server error"), "{printed}");
 
     let printed = repair(&root, &["--only=PUT /files/{name}", "--skip=GET /files/{name}"], 1);
     assert!(printed.contains("no operations were called"), "{printed}");

@@ -20,7 +20,7 @@ pub(crate) fn tracked_crates() -> Vec<PathBuf> {
 }
 
 /// Returns true if the repository at `top` ignores a path below it, and tracks nothing there.
-pub(crate) fn is_ignored(top: &Path, path: &Path) -> bool {
+pub(crate) fn is_ignored_by(top: &Path, path: &Path) -> bool {
     // Without the `./`, git would take a leading colon for a pathspec's magic.
     let relative = Path::new(".").join(path.strip_prefix(top).unwrap_or(path));
     let ask = |arguments: &[&str]| {

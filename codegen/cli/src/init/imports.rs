@@ -7,7 +7,7 @@ use counterpart_build::{ContractFile, Generation, Include, Role};
 
 use crate::changes::Changes;
 use crate::project::{normalized, shared_root};
-use crate::repository::is_ignored;
+use crate::repository::is_ignored_by;
 use crate::target::Target;
 
 /// Replaces each include directory that isn't part of the project with `imports/`, and copies the
@@ -86,7 +86,7 @@ fn is_in_clone(path: &Path, root: &Path) -> bool {
     let mut below_root = real.ancestors().take_while(|above| *above != root);
     real.starts_with(root)
         && !below_root.any(|above| above.join(".git").is_dir())
-        && !is_ignored(root, &real)
+        && !is_ignored_by(root, &real)
 }
 
 /// Returns true if the directory contains an input or is inside one. It then determines which files

@@ -73,7 +73,8 @@ fn keys(kind: Kind) -> &'static [&'static str] {
             "deprecated security servers consumes produces schemes",
         ],
         Kind::PathItem => &[
-            "summary servers parameters additionalOperations",
+            // A misplaced `security` has a diagnostic of its own.
+            "summary servers parameters additionalOperations security",
             "get put post delete options head patch trace query",
         ],
         Kind::RequestBody => &["content required"],

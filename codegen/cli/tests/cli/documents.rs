@@ -285,7 +285,8 @@ fn messages_about_other_files_name_the_cause() {
     ] {
         let overlay = format!("overlay: 1.0.0\nactions: [{{ target: {target:?}, remove: true }}]");
         fs::write(folder.join("overlay.yaml"), overlay).unwrap();
-        let printed = run(&folder, "check openapi.yaml --overlay overlay.yaml");
+        let printed =
+            run(&folder, "generate openapi.yaml -o api --only client --overlay overlay.yaml");
         assert!(printed.contains(help), "{printed}");
     }
 }

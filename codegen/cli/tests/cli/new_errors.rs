@@ -150,7 +150,7 @@ fn an_ambiguous_or_erasing_action_stops_everyone() {
             let printed = run(&root, &format!("{command} --overlay overlay.yaml"), 1);
             assert!(printed.contains(&format!("error[{code}]")), "{printed}");
             assert!(
-                printed.contains("overlay.yaml:2") && !printed.contains("warning["),
+                printed.contains("overlay.yaml:2") && !printed.contains("--> openapi.yaml"),
                 "{printed}"
             );
         }
@@ -184,6 +184,7 @@ fn the_pull_request_that_upgrades_is_compared_with_the_versions_before_it() {
     let options = "document = '../openapi.yaml'\noverlay = '../overlay.yaml'\n";
     write_if_changed(&root.join("api/counterpart.toml"), options);
     write_if_changed(&root.join("api/accepted-changes.txt"), "");
+    write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
     commit(&root);
     run(&root, "generate --output api", 1);
 

@@ -152,13 +152,13 @@ fn patterns_must_match_before_or_after_the_overlays() {
 }
 
 #[test]
-fn commands_warn_about_a_comparison_of_several_values() {
+fn only_diff_tolerates_a_comparison_of_several_values() {
     let root =
         project(SERVER, &[r#"{ target: "$.paths.*[?@.tags[*] == 'admin']", remove: true }"#]);
     for output in [
-        run(&root, "check openapi.yaml --fail-on-warnings", 1),
+        run(&root, "check openapi.yaml", 1),
         run(&root, "diff main: openapi.yaml", 0),
-        conform(&root, "openapi.yaml", 0).1,
+        conform(&root, "openapi.yaml", 2).1,
     ] {
         assert!(output.contains("`[?@.tags[?@ == 'admin']]`"), "{output}");
     }

@@ -151,7 +151,7 @@ fn an_overlay_names_the_file_that_it_misses() {
     let root = project("sections-overlay", &document, &[("admin.yaml", internal)]);
     let check = |target| {
         write_if_changed(&root.join("overlay.yaml"), &overlay(target));
-        run(&root, "check openapi.yaml --overlay overlay.yaml", 0)
+        run(&root, "generate openapi.yaml -o client --only client --overlay overlay.yaml", 0)
     };
 
     let partial = "`target` would also match in `admin.yaml`";

@@ -37,6 +37,8 @@ pub mod go_duration;
 pub mod go_url;
 pub mod hostname;
 pub mod ip_address;
+#[doc(hidden)]
+pub mod json_escapes;
 pub mod json_numbers;
 pub mod json_pointer;
 pub mod kubernetes;

@@ -2,6 +2,7 @@
 
 use crate::json::SyntaxError;
 use crate::json::error_text::json as error_text;
+use counterpart_formats::json_escapes::{each, special_bytes};
 use std::num::NonZeroU64;
 
 /// The next byte that is not white space, without consuming it; 0 at the end.
@@ -96,27 +97,10 @@ fn plain_end_of_tail(bytes: &[u8], at: usize) -> usize {
     at + plain_len(bytes.get(at..).unwrap_or_default())
 }
 
-/// Repeats a byte eight times.
-const fn each(byte: u8) -> u64 {
-    u64::MAX / 255 * byte as u64
-}
-
 /// The number of leading bytes that are neither quotes, backslashes nor control characters.
 #[inline]
 pub(crate) fn plain_len(bytes: &[u8]) -> usize {
     len_before(bytes, special_bytes, |byte| byte < 0x20 || byte == b'"' || byte == b'\\')
-}
-
-/// Sets the highest bit of the first quote, backslash or control character among eight bytes, and
-/// of none before it.
-#[inline]
-pub(crate) fn special_bytes(word: u64) -> u64 {
-    // Subtracting sets the highest bit of each byte that is smaller; bytes in which it was set
-    // before are not candidates. Exchanging the quote and the space puts the quote next to the
-    // control characters.
-    let less = (word ^ each(b'"' ^ b' ')).wrapping_sub(each(b' ' + 1))
-        | (word ^ each(b'\\')).wrapping_sub(each(1));
-    less & !word & each(0x80)
 }
 
 /// The number of bytes before the first one with this value, or of all. For a few words, it is

@@ -6,7 +6,8 @@
 
 #![expect(clippy::inline_always, reason = "a function without calls has no registers to save")]
 
-use crate::json::scan::{plain_len, special_bytes};
+use crate::json::scan::plain_len;
+use counterpart_formats::json_escapes::special_bytes;
 
 /// The longest string that [`push_short`] writes.
 const SHORT: usize = 32;

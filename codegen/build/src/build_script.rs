@@ -94,7 +94,7 @@ impl Build {
         }
         // Nothing else would tell that a file of the user has no effect, or that data is lost.
         let shown = [
-            codes::load::HIDDEN_FILE,
+            codes::load::UNRELATED_FILE,
             codes::proto::STRAY_DECLARATIONS,
             codes::proto::RULE_EXPRESSION,
             codes::operation::FIRST_POSITION,

@@ -356,7 +356,7 @@ fn read(
     source::print_note(&[&source]);
     let loaded = source.load()?;
     let mut refusals = loaded.diagnostics.clone();
-    refusals.retain(|found| found.code == codes::load::HIDDEN_FILE);
+    refusals.retain(|found| found.code == codes::load::UNRELATED_FILE);
     print_diagnostics(&refusals, &loaded.sources, &str::to_owned, crate::arguments::Format::Text);
     Ok((loaded, source))
 }

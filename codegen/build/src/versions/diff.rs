@@ -251,7 +251,7 @@ fn unused_actions(old: &Reading, new: &Reading, sources: &Sources) -> Diagnostic
     let mut unused = Diagnostics::default();
     for found in &new.diagnostics {
         if [codes::load::OVERLAY_COMPARISON, codes::load::OVERLAY_OTHER_FILE].contains(&found.code)
-            || found.code == codes::load::HIDDEN_FILE
+            || found.code == codes::load::UNRELATED_FILE
             || place(found).is_some_and(|place| unused_in_old.contains(&place))
         {
             unused.push(found.clone());

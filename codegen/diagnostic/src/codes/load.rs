@@ -339,7 +339,7 @@ crate::code::codes! {
     /// error where a definition is needed, as for a schema.
     ///
     /// Move a description to a Markdown file, and an example into the document.
-    HIDDEN_FILE = "CP0046" "referenced file has no definition";
+    UNRELATED_FILE = "CP0046" "referenced file has no definition";
     /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
     /// - `tsv`

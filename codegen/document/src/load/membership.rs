@@ -57,7 +57,7 @@ pub(super) fn members(
     for (source, reference) in search.optional {
         if let Some(path) = workspace.path(source).filter(|_| !search.members.contains(&source)) {
             diagnostics.push(
-                Diagnostic::warning(codes::load::HIDDEN_FILE, refusal(path))
+                Diagnostic::warning(codes::load::UNRELATED_FILE, refusal(path))
                     .at(reference, "the file is neither bundled nor copied")
                     .help(HELP),
             );

@@ -169,7 +169,7 @@ impl Workspace {
             // A syntax error in JSON or YAML is still worth reporting.
             if file.document.take().is_some() || !is_json_or_yaml(&files.real_path(&file.path)) {
                 let failure = Failure {
-                    code: codes::load::HIDDEN_FILE,
+                    code: codes::load::UNRELATED_FILE,
                     message: membership::refusal(&file.path),
                     help: membership::HELP,
                     place: None,
@@ -276,7 +276,7 @@ impl Failure {
             None => Diagnostic::error(self.code, self.message.clone()),
         };
         let mut found = found.help(help);
-        if self.code == codes::load::HIDDEN_FILE {
+        if self.code == codes::load::UNRELATED_FILE {
             found = found.error_for(ErrorFor::Everyone);
         }
         let found =

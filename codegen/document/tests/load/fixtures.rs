@@ -161,7 +161,7 @@ fn split() -> Vec<Fixture> {
 
     let described = "openapi: 3.1.0\ninfo: { description: { $ref: intro.md } }\n";
     let taking = "openapi: 3.1.0\ncomponents: { schemas: { A: { $ref: .env } } }\n";
-    let mut hidden = one(codes::load::HIDDEN_FILE, "openapi.yaml", taking);
+    let mut hidden = one(codes::load::UNRELATED_FILE, "openapi.yaml", taking);
     hidden.files.push((".env", bytes("TOKEN=dummy")));
     vec![missed, one(codes::load::DESCRIPTION_FILE, "openapi.yaml", described), hidden]
 }

@@ -8,7 +8,6 @@ use std::io::{IsTerminal, Write};
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, Severity};
-use serde_json::json;
 
 use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
@@ -130,7 +129,8 @@ fn print_changes(found: &Changes, format: Format) {
         Format::Text => eprint!("{}", changes(found)),
         Format::Json => found.notes.iter().for_each(|note| {
             // `json!` would sort the keys.
-            anstream::println!(r#"{{"since":{},"change":{}}}"#, json!(found.since), json!(note));
+            let [since, change] = [&found.since, note].map(diff::json::to_text);
+            anstream::println!(r#"{{"since":{since},"change":{change}}}"#);
         }),
         Format::Github => {
             let lines = changes(found).lines().map(str::to_owned).collect();

@@ -5,6 +5,8 @@ use std::collections::HashMap;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Label, LossKind, Sources};
 use serde::Serialize;
 
+use crate::diff::json::to_text;
+
 /// Renders each diagnostic as a JSON object on a line of its own.
 pub(super) fn lines(diagnostics: &Diagnostics, sources: &Sources) -> String {
     let mut missing: HashMap<_, Vec<&str>> = HashMap::new();
@@ -26,7 +28,7 @@ pub(super) fn lines(diagnostics: &Diagnostics, sources: &Sources) -> String {
             help: diagnostic.help.as_deref(),
             missing_operations: missing.get(&Some(diagnostic.key())).map(Vec::as_slice),
         };
-        out += &serde_json::to_string(&line).expect("strings and numbers can be serialized");
+        out += &to_text(&line);
         out.push('\n');
     }
     out
@@ -97,7 +99,7 @@ mod tests {
         diagnostics.push(
             Diagnostic::error(DANGLING, "`\"x\"` is \\ wrong\n")
                 .at(Span::new(source, 4, 7), "here")
-                .at(Span::new(source, 8, 9), "\u{1f600}\u{1b}")
+                .at(Span::new(source, 8, 9), "\u{1f600}\u{1b}\u{9b}\u{202e}")
                 .note("a note")
                 .help("some help"),
         );
@@ -106,7 +108,7 @@ mod tests {
         assert_eq!(
             lines(&diagnostics, &sources).lines().collect::<Vec<_>>(),
             [
-                r#"{"code":"CP1001","severity":"error","message":"`\"x\"` is \\ wrong\n","file":"openapi.yaml","line":1,"column":4,"end_line":1,"end_column":7,"labels":[{"text":"here","file":"openapi.yaml","line":1,"column":4,"end_line":1,"end_column":7},{"text":"😀\u001b","file":"openapi.yaml","line":2,"column":1,"end_line":2,"end_column":2}],"notes":["a note"],"help":"some help"}"#,
+                r#"{"code":"CP1001","severity":"error","message":"`\"x\"` is \\ wrong\n","file":"openapi.yaml","line":1,"column":4,"end_line":1,"end_column":7,"labels":[{"text":"here","file":"openapi.yaml","line":1,"column":4,"end_line":1,"end_column":7},{"text":"😀\u001b\u009b\u202e","file":"openapi.yaml","line":2,"column":1,"end_line":2,"end_column":2}],"notes":["a note"],"help":"some help"}"#,
                 r#"{"code":"CP1001","severity":"unsupported","message":"no place","file":null,"line":null,"column":null,"end_line":null,"end_column":null,"labels":[],"notes":[],"help":null}"#,
             ]
         );

@@ -3,6 +3,7 @@
 use counterpart_build::Fit;
 use counterpart_build::verdict::Side;
 use counterpart_diagnostic::render::escape;
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::example::Example;
@@ -52,9 +53,10 @@ pub(crate) fn change(finding: &Finding<'_>) -> Value {
 }
 
 /// JSON on one line, in which characters that would control a terminal are escaped.
-pub(crate) fn to_text(value: &Value) -> String {
+pub(crate) fn to_text(value: &impl Serialize) -> String {
+    let json = serde_json::to_string(value).expect("keys are strings");
     let mut text = String::new();
-    for found in value.to_string().chars() {
+    for found in json.chars() {
         let is_plain = matches!(found, ' '..='~')
             || escape(found.encode_utf8(&mut [0; 4])).len() == found.len_utf8();
         if is_plain {

@@ -56,9 +56,11 @@ impl Hub {
 
     /// Trusts only the certificates in a PEM file. Fails if it has none.
     pub fn with_authority(self, path: &Path) -> Result<Self, Error> {
-        let pem = std::fs::read(path).map_err(|error| Error::invalid(path.display(), error))?;
-        let certificates =
-            Certificate::from_pem_bundle(&pem).ok().filter(|certificates| !certificates.is_empty());
+        let pem = counterpart_files::read_pem(path)
+            .map_err(|error| Error::invalid(path.display(), error))?;
+        let certificates = Certificate::from_pem_bundle(pem.as_bytes())
+            .ok()
+            .filter(|certificates| !certificates.is_empty());
         let certificates = certificates
             .ok_or_else(|| Error::invalid(path.display(), "expected PEM certificates"))?;
         Ok(Self { trust: Trust::Authorities(certificates), ..self })

@@ -26,6 +26,12 @@ pub fn read_text(path: impl AsRef<Path>) -> io::Result<String> {
     decode_text(&fs::read(path)?)
 }
 
+/// Reads a PEM file like [`read_text`], but allows invalid bytes, since comments may be in any
+/// encoding. They become U+FFFD, which a PEM parser rejects anywhere else.
+pub fn read_pem(path: impl AsRef<Path>) -> io::Result<String> {
+    Ok(encoding_rs::UTF_8.decode(&fs::read(path)?).0.into_owned())
+}
+
 /// Decodes UTF-8, or UTF-16 with a byte order mark, which PowerShell writes. The mark is removed,
 /// and an invalid byte is an error.
 pub fn decode_text(bytes: &[u8]) -> io::Result<String> {
@@ -145,6 +151,15 @@ mod tests {
         }
         assert_eq!(decoded(b"caf\xe9").unwrap_err(), "not valid UTF-8");
         assert_eq!(decoded(b"\xff\xfea\0b").unwrap_err(), "not valid UTF-16LE");
+    }
+
+    #[test]
+    fn a_pem_file_may_have_a_comment_in_another_encoding() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        for (bytes, text) in [(&b"# caf\xe9\n-"[..], "# caf\u{fffd}\n-"), (b"\xff\xfe-\0", "-")] {
+            fs::write(&file, bytes).unwrap();
+            assert_eq!(read_pem(&file).unwrap(), text);
+        }
     }
 
     #[test]

@@ -26,9 +26,11 @@ impl KeySource {
     /// Blocks until the keys are there.
     pub(crate) fn read(&self) -> Result<Vec<u8>, String> {
         match self {
-            Self::Secret(path) | Self::Jwks(path) => {
-                std::fs::read(path).map_err(|error| error.to_string())
-            }
+            // A secret needn't be text.
+            Self::Secret(path) => std::fs::read(path).map_err(|error| error.to_string()),
+            Self::Jwks(path) => counterpart_files::read_text(path)
+                .map(String::into_bytes)
+                .map_err(|error| error.to_string()),
             #[cfg(feature = "discovery")]
             Self::Issuer(url) => fetch_blocking(url),
         }

@@ -72,7 +72,8 @@ async fn import(
     let document = document
         .map_err(|error| Failure::usage(format!("failed to read `{}`: {error}", path.display())))?;
     let export = parse_export(&document).map_err(|error| {
-        let is_of_tofu = String::from_utf8_lossy(&document).contains("\"lineage\"");
+        let is_of_tofu = counterpart_files::decode_text(&document)
+            .is_ok_and(|text| text.contains("\"lineage\""));
         let advice =
             if is_of_tofu { "; to import an OpenTofu state file, use `import-state`" } else { "" };
         Failure::usage(format!("{error}{advice}"))

@@ -26,9 +26,8 @@ pub(super) fn client_config(authorities: Option<&Path>) -> Result<ClientConfig, 
 }
 
 pub(crate) fn read_authorities(path: &Path) -> Result<Vec<CertificateDer<'static>>, Failure> {
-    let file = std::fs::read(path).map_err(|error| Failure::in_file(path, &error))?;
-    let text = file.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&file);
-    let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(text).collect();
+    let text = counterpart_files::read_pem(path).map_err(|error| Failure::in_file(path, &error))?;
+    let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(text.as_bytes()).collect();
     // The error of the parser can quote the file, which may be a key by mistake.
     let certificates = certificates.ok().filter(|certificates| !certificates.is_empty());
     certificates.ok_or_else(|| {

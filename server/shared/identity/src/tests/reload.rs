@@ -55,7 +55,9 @@ async fn a_token_that_names_a_new_key_loads_it_at_most_once_in_five_seconds() {
     let rotate_and_verify = async |id: &str| {
         let mut key = rsa_jwk(&rsa());
         key["kid"] = json!(id);
-        file.write(format!("\u{feff}{}\r\n", json!({"keys": [key]})).as_bytes());
+        // As PowerShell saves it.
+        let saved = format!("\u{feff}{}\r\n", json!({"keys": [key]}));
+        file.write(&saved.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
         let header = encoded(json!({"alg": "RS256", "kid": id}).to_string());
         let text = format!("{header}.{}", encoded(claims_with("exp", json!(NOW * 9)).to_string()));
         let token = format!("{text}.{}", encoded(with_rsa(&rsa())(text.as_bytes())));

@@ -148,7 +148,7 @@ async fn a_mistake_in_a_file_is_reported_with_its_name() {
             b"kind: Kustomization",
             "b.yaml: expected a CustomResourceDefinition",
         ),
-        ("init --schemas .", "b.yaml", b"# caf\xe9", "b.yaml: unsupported file encoding"),
+        ("init --schemas .", "b.yaml", b"# caf\xe9", "b.yaml: not valid UTF-8"),
         ("init --schemas missing", "b", b"", "missing: "),
         ("init --catalog-entry b", "b", b"# nothing", "b: expected a YAML document"),
         ("init --catalog-entry b", "b", b"spec:\n  a: 1\n  a: 2", "b: line 3"),

@@ -15,10 +15,13 @@ pub(crate) struct FormerRules {
     pub(super) ignores_sections: bool,
     /// Types are those of the `v2` interface, which applied unless a crate had chosen `v4`.
     pub(super) has_v2_types: bool,
+    /// Paths and names aren't repaired, and keywords such as a nested `writeOnly` aren't
+    /// interpreted. Every 0.1 release had this rule.
+    pub(super) has_former_conventions: bool,
 }
 
 impl FormerRules {
-    /// Returns every nonempty combination of the rules that affect either version.
+    /// Returns every combination of the rules that affect either version. Only OpenAPI has any.
     pub(crate) fn combinations([mut old, mut new]: [Self; 2]) -> Vec<Self> {
         let fields: [fn(&mut Self) -> &mut bool; 5] = [
             |rules| &mut rules.keeps_files_apart,
@@ -27,14 +30,14 @@ impl FormerRules {
             |rules| &mut rules.ignores_sections,
             |rules| &mut rules.has_v2_types,
         ];
-        let mut all = vec![Self::default()];
+        let common = Self { has_former_conventions: true, ..Self::default() };
+        let mut all = Vec::from_iter(new.has_former_conventions.then_some(common));
         for field in fields.into_iter().filter(|field| *field(&mut old) || *field(&mut new)) {
             for mut rules in all.clone() {
                 *field(&mut rules) = true;
                 all.push(rules);
             }
         }
-        all.retain(|rules| *rules != Self::default());
         all
     }
 

@@ -12,7 +12,7 @@ use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides};
 use counterpart_model::{Contract, Method, Remainder};
 use counterpart_openapi::{
-    Lowered, Options, ServerGaps, declared_operations, expand, expand_for_progenitor,
+    Lowered, Naming, Options, ServerGaps, declared_operations, expand, expand_for_progenitor,
 };
 
 use super::dialect::{self, Dialect};
@@ -138,7 +138,10 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
             keeps_files_apart: rules.keeps_files_apart,
             skips_query: rules.skips_query,
             ignores_inline_parents: rules.ignores_inline_parents,
-            is_for_progenitor: rules.has_v2_types,
+            has_v2_types: rules.has_v2_types,
+            has_former_conventions: rules.has_former_conventions,
+            // The keys that choose names only applied to `v4` crates.
+            naming: if rules.has_v2_types { Naming::default() } else { settings.naming.clone() },
             ..whole()
         },
         // Webhooks are neither served nor called, so their faults mustn't be reported.
@@ -172,6 +175,7 @@ fn lower(
             .get("paths")
             .is_some_and(|paths| workspace.is_in_followed_section(paths)),
         has_v2_types: true,
+        has_former_conventions: true,
     };
 
     let lowered = lowered?;

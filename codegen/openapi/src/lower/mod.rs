@@ -135,6 +135,10 @@ pub struct Options {
     pub skips_query: bool,
     /// True if an inline schema's `mapping` never makes it an enum. `diff` uses this likewise.
     pub ignores_inline_parents: bool,
+    /// True for the types of 0.1's `v2` interface. `diff` uses this likewise.
+    pub has_v2_types: bool,
+    /// True if only the conventions that 0.1 knew are interpreted. `diff` uses this likewise.
+    pub has_former_conventions: bool,
     /// True if no server is generated from the model.
     pub has_no_server: bool,
     /// True if no client is generated from the model, and so no webhook receiver either.
@@ -162,6 +166,17 @@ impl Options {
     /// a third party, so it gets warnings about likely mistakes.
     fn is_client_only(&self) -> bool {
         self.has_no_server && !self.has_no_client && !self.is_for_progenitor
+    }
+
+    /// Returns true if nonnegative integers are unsigned, decimals are `f64`, and neither types nor
+    /// media types are simplified.
+    pub(crate) fn has_plain_types(&self) -> bool {
+        self.has_v2_types || self.is_for_progenitor
+    }
+
+    /// Returns true if paths, names and keywords only mean what the specification says.
+    fn is_literal(&self) -> bool {
+        self.has_former_conventions || self.is_for_progenitor
     }
 
     fn merges_files(&self) -> bool {

@@ -7,7 +7,7 @@ use super::context::Lowering;
 
 /// Removes the whitespace around a path, or around a header's or cookie's name.
 pub(super) fn trimmed<'n>(lowering: &Lowering<'_>, name: &'n str) -> &'n str {
-    if lowering.options.is_for_progenitor { name } else { name.trim() }
+    if lowering.options.is_literal() { name } else { name.trim() }
 }
 
 /// Returns a header's trimmed name, and warns if HTTP still doesn't allow it.

@@ -38,7 +38,7 @@ pub(super) fn data<'a>(
     if describes_data(lowering, &kinds, event) {
         return described_data(lowering, medium, event);
     }
-    if !lowering.options.is_for_progenitor {
+    if !lowering.options.has_plain_types() {
         if let Some(named) = named_kinds(lowering, event) {
             return union_by_name(lowering, medium, &named, event);
         }
@@ -57,7 +57,7 @@ pub(super) fn data<'a>(
         return if kinds.iter().all(is_json) { Type::Json } else { Type::Text(Text::default()) };
     };
     if schemas.iter().all(|schema| schema.is_some_and(|schema| literal(schema) == literal(first))) {
-        return if lowering.options.is_for_progenitor {
+        return if lowering.options.has_plain_types() {
             lowering.schemas.lower(first, medium.hint, medium.direction)
         } else {
             described_data(lowering, medium, first)
@@ -101,7 +101,7 @@ pub(super) fn described_data<'a>(
 pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -> bool {
     let event = media.get("itemSchema");
     let Some(schema) = event.or_else(|| media.get("schema")) else { return false };
-    if !lowering.options.is_for_progenitor
+    if !lowering.options.has_plain_types()
         && let Some(data) = event.and_then(|event| field(lowering, "data", event, event))
         && let Some(data) = schema_of(lowering, data)
         && candidates_for_done(lowering, data).into_iter().any(|one| is_done(lowering, one))
@@ -135,7 +135,7 @@ pub(super) fn has_quoted_strings<'a>(
 /// The variants among which `[DONE]` is looked for. For a progenitor-style client, it is a value
 /// like any other.
 fn candidates_for_done<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
-    let union = if lowering.options.is_for_progenitor { None } else { union(lowering, schema) };
+    let union = if lowering.options.has_plain_types() { None } else { union(lowering, schema) };
     union.into_iter().flat_map(Node::items).collect()
 }
 
@@ -282,7 +282,7 @@ fn schema_of<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> Option<Node<'a>
     if schema.is_some() || !is_never_text(lowering, data) {
         return schema;
     }
-    if !lowering.options.is_for_progenitor {
+    if !lowering.options.has_plain_types() {
         return Some(data);
     }
 

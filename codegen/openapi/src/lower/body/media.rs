@@ -31,7 +31,7 @@ pub(in super::super) fn lower<'a>(
     direction: Direction,
 ) -> Result<Vec<Media>, Reported> {
     let mut members = listed(lowering, content, direction);
-    if !lowering.options.is_for_progenitor {
+    if !lowering.options.has_plain_types() {
         synonyms::remove_other_notations(lowering, &mut members);
     }
     lower_each(lowering, &members, hint, direction)
@@ -154,7 +154,7 @@ fn content_of<'a>(
             .at(medium.node.place(), "skipped"),
         ));
     };
-    let family = if !lowering.options.is_for_progenitor && essence == "application/x-jsonl" {
+    let family = if !lowering.options.has_plain_types() && essence == "application/x-jsonl" {
         Family::JsonLines
     } else {
         family(essence)
@@ -240,7 +240,7 @@ fn is_gateway_stream<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -
     else {
         return false;
     };
-    if !lowering.options.is_for_progenitor {
+    if !lowering.options.has_plain_types() {
         return true;
     }
 

@@ -187,8 +187,9 @@ fn part<'a>(
     let presence = if is_null_missing {
         Presence::Optional
     } else {
-        let is_required = property.required
-            && !lowering.schemas.is_for_other_direction(property.schema, medium.direction);
+        let is_one_way = !lowering.options.has_v2_types
+            && lowering.schemas.is_for_other_direction(property.schema, medium.direction);
+        let is_required = property.required && !is_one_way;
         lowering.schemas.presence(property.schema, is_required)
     };
     let declared = encoding.and_then(|encoding| lowering.text(encoding, "contentType"));

@@ -39,7 +39,7 @@ pub(super) fn identifiers(
     };
     let mut stems = stems.assign_preferred(claims(Claim::variant));
     let mut methods = Scope::new();
-    if !options.is_for_progenitor {
+    if !options.has_plain_types() {
         methods = Scope::avoiding(&METHODS);
         // A stem always has a suffix, so it is no keyword, and rustc warns of `Self_Request`.
         for stem in stems.iter_mut().filter(|stem| *stem == "Self_") {

@@ -14,7 +14,7 @@ pub(super) fn are_generated(lowering: &mut Lowering<'_>) -> bool {
     let Some(paths) = lowering.root.get(SECTION).filter(|paths| !paths.is_empty()) else {
         return false;
     };
-    if !lowering.options.is_for_progenitor {
+    if !lowering.options.has_plain_types() {
         return true;
     }
 

@@ -158,7 +158,7 @@ fn repair(
     let text = wire_name::trimmed(lowering, text);
     // A key without operations is no path, but a `$ref` or a section that's indented too far.
     let has_operations = || items.iter().any(|item| !declared_operations(*item).is_empty());
-    if text.starts_with('/') || lowering.options.is_for_progenitor || !has_operations() {
+    if text.starts_with('/') || lowering.options.is_literal() || !has_operations() {
         return Some(text.to_owned());
     }
 
@@ -203,7 +203,7 @@ pub(super) fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
 }
 
 fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Option<Parsed> {
-    let parsed = if lowering.options.is_for_progenitor {
+    let parsed = if lowering.options.has_plain_types() {
         path::parse(text)
     } else {
         path::parse_with_patterns(text)
@@ -254,7 +254,7 @@ pub(super) fn path_item<'a>(
     for item in items {
         report_other_methods(lowering, *item);
         lowering.known(*item, "a path item", PATH_ITEM);
-        if lowering.options.is_for_progenitor {
+        if lowering.options.has_plain_types() {
             report_servers(lowering, *item);
         }
     }
@@ -305,7 +305,7 @@ fn report_other_methods<'a>(lowering: &mut Lowering<'a>, item: Node<'a>) {
 
 /// The `servers` of an operation, or else of its path.
 pub(super) fn servers<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Vec<Server> {
-    if lowering.options.is_for_progenitor {
+    if lowering.options.has_plain_types() {
         report_servers(lowering, site.operation);
         return Vec::new();
     }

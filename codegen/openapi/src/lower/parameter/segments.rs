@@ -26,7 +26,7 @@ pub(super) fn apply_patterns(site: &Site<'_>, parameters: &mut [Parameter]) {
 /// For a progenitor-style client, `{parent=projects/*}` is a parameter with the name
 /// `parent=projects/*`.
 pub(super) fn is_unread_pattern(lowering: &Lowering<'_>, name: &str) -> bool {
-    name.contains('=') && lowering.options.is_for_progenitor
+    name.contains('=') && lowering.options.has_plain_types()
 }
 
 /// Lets a value keep its slashes and its escapes, if the parameter `node` asks for that.
@@ -42,7 +42,7 @@ pub(super) fn apply_extension<'a>(
         "pass the value without percent-encoding"
     } else if !is_text_in_path(parameter) {
         return;
-    } else if lowering.options.is_for_progenitor {
+    } else if lowering.options.has_plain_types() {
         "generate Counterpart's native client, which preserves slashes and escapes"
     } else {
         parameter.segments = Some("**".to_owned());

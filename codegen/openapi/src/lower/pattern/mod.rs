@@ -76,7 +76,7 @@ enum LargePatterns {
 
 impl Patterns {
     pub(super) fn new(options: &Options) -> Self {
-        let large = if options.is_for_progenitor {
+        let large = if options.has_plain_types() {
             LargePatterns::Reported
         } else {
             LargePatterns::Enforced

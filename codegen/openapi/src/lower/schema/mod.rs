@@ -182,7 +182,7 @@ impl<'a> Schemas<'a> {
             schemas.reader.report_schemas_reference(reference);
             // A progenitor-style client keeps the type `Ref`. Without it, a type `Ref2` would
             // change its name.
-            if !schemas.reader.is_for_progenitor {
+            if !schemas.reader.has_plain_types {
                 components.retain(|(name, _)| *name != "$ref");
             }
         }

@@ -22,7 +22,7 @@ impl<'a> SchemaReader<'a> {
             return target;
         };
 
-        let is_followed = !self.is_for_progenitor;
+        let is_followed = !self.has_plain_types;
         let name = target.key().unwrap_or_default();
         let is_swagger = self.resolver.workspace().is_converted();
         let code = codes::lower::SCHEMA_HOLDER;

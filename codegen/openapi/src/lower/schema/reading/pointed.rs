@@ -62,7 +62,7 @@ impl<'a> SchemaReader<'a> {
             match Keyword::named(member.name) {
                 Some(Keyword::Nullable) => nullable = member.value.as_bool().unwrap_or_default(),
                 Some(Keyword::Type) => types = Some(member.value),
-                Some(Keyword::Enum) if !self.is_for_progenitor => {
+                Some(Keyword::Enum) if !self.has_plain_types => {
                     values = Some(member.value);
                 }
                 Some(

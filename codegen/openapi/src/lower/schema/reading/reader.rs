@@ -46,6 +46,8 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) is_client_only: bool,
     /// See [`Options::is_for_progenitor`](crate::Options::is_for_progenitor).
     pub(crate) is_for_progenitor: bool,
+    /// See [`Options::has_plain_types`](crate::Options::has_plain_types).
+    pub(crate) has_plain_types: bool,
     /// True if keywords only mean what the specification says, and only `properties` and `required`
     /// add fields. [`conventions`](super::conventions) has what changes otherwise.
     pub(crate) is_literal: bool,
@@ -120,7 +122,8 @@ impl<'a> SchemaReader<'a> {
             has_client: !options.has_no_client,
             is_client_only: options.is_client_only(),
             is_for_progenitor: options.is_for_progenitor,
-            is_literal: options.is_for_progenitor,
+            has_plain_types: options.has_plain_types(),
+            is_literal: options.is_literal(),
             has_server: !options.has_no_server,
             keeps_undeclared: options.keeps_undeclared,
             format_types: options.format_types.clone(),

@@ -38,7 +38,7 @@ impl<'a> SchemaReader<'a> {
     /// Some generators repeat the `enum` of the items next to `type: array`, where no array would
     /// satisfy it.
     pub(crate) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
-        if self.is_for_progenitor
+        if self.has_plain_types
             || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY
             || node.get("const").is_some()
         {

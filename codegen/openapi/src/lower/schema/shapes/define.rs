@@ -181,7 +181,7 @@ impl<'a> Schemas<'a> {
     /// file. If another schema has that name, the file or its folder is put in front.
     fn name_of(&self, target: Node<'a>) -> (String, Hint) {
         if let Some(name) = holder_of(target).and_then(Node::key)
-            && !self.reader.is_for_progenitor
+            && !self.reader.has_plain_types
         {
             return (name.to_owned(), Hint::schema(name, &format!("{name} content")));
         }

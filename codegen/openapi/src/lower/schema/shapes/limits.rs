@@ -48,7 +48,7 @@ impl<'a> SchemaReader<'a> {
     /// is used.
     pub(crate) fn representation(&self, facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
         let is_natural = facts.number.minimum.is_some_and(|end| least(end) >= 0);
-        let unsigned = is_natural && self.is_for_progenitor;
+        let unsigned = is_natural && self.has_plain_types;
         let known = facts.formats.iter().filter_map(|node| by_format(node.as_str()?, unsigned));
         if let Some(narrowest) = known.min_by_key(|(_, least, greatest)| greatest - least) {
             return narrowest;
@@ -88,7 +88,7 @@ impl<'a> SchemaReader<'a> {
                 "float" => is_float = true,
                 "double" => {}
                 other if self.format_types.contains_key(other) => {}
-                other if is_decimal(other) && !self.is_for_progenitor => {
+                other if is_decimal(other) && !self.has_plain_types => {
                     own.get_or_insert_with(|| Box::new(OwnType::decimal()));
                 }
                 other if is_decimal(other) => self.report_rounded_decimal(*format, other),

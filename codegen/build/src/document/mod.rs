@@ -61,13 +61,6 @@ impl DocumentInput {
         self
     }
 
-    /// Does nothing, like [`Build::merge_files`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn merge_files(self) -> Self {
-        self
-    }
-
     /// Names the operations as a crate with these options does, for the CLI.
     #[doc(hidden)]
     pub fn with_names_of(self, config: &Config) -> Result<Self, String> {

@@ -428,13 +428,18 @@ pub(crate) const ROWS: &[Row] = &[
         ],
         // Only a published version gives the new parameter another name in Rust.
         server: &[Listed("path parameter `site` was added"), Code("E0026", "site", "fn set_stock")],
-        client: &[Listed("`set_stock` now takes `site` before `sku`"), Version],
+        client: &[
+            Listed("`set_stock` now takes `(site, sku, body)` instead of `(sku, site, body)`"),
+            Version,
+        ],
     },
     Row {
         name: "required parameter replaced",
         edits: &[("name: site", "name: zone")],
         server: &[Code("E0026", "site", "fn set_stock")],
-        client: &[Listed("`set_stock` now takes `zone` instead of `site`")],
+        client: &[Listed(
+            "`set_stock` now takes `(sku, zone, body)` instead of `(sku, site, body)`",
+        )],
     },
     Row {
         name: "required parameter respelled",
@@ -446,7 +451,7 @@ pub(crate) const ROWS: &[Row] = &[
         name: "required property replaced",
         edits: &[("pieces", "pallets")],
         server: &[Code("E0026", "pieces", "fn set_stock")],
-        client: &[Listed("`Stock::new` now takes `pallets` instead of `pieces`")],
+        client: &[Listed("`Stock::new` now takes `(pallets)` instead of `(pieces)`")],
     },
     Row {
         name: "path parameter added",

@@ -56,6 +56,15 @@ fn generate_and_a_build_script_give_the_same_api() {
         &format!("counterpart = {{ version = '{version}', features = ['reqwest', 'serve'] }}"),
         &format!("{program}{module}"),
     );
+
+    // A build script can't enable the features that a contract needs, so the error names them.
+    let document =
+        block("yaml openapi.yaml").replacen("type: string", "type: string, pattern: ^A", 1);
+    reader.write("openapi.yaml", &document);
+    let output = reader.command("cargo check --quiet").output().unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(errors.contains("enable the `pattern` feature of `counterpart`"), "{errors}");
+    assert!(!errors.contains("error[E"), "{errors}");
 }
 
 const VISIT_MANIFEST: &str = "[package]

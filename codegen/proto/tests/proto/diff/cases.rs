@@ -294,4 +294,4 @@ message Item { string note = 1 [$.string.min_len = 1]; }
 };
 
 pub(super) const GROUPS: &[Group] =
-    &[FIELDS, PROTECTIONS, TYPES, SERVICES, PROTO2, DECLARATIONS, STRICT, VALIDATION];
+    &[FIELDS, TYPES, SERVICES, PROTO2, DECLARATIONS, STRICT, VALIDATION, PROTECTIONS];

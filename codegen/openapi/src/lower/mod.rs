@@ -474,7 +474,7 @@ fn finish<'a>(
     // Error types are compared across operations, so they use the main name of a type that has
     // several.
     problems.iter_mut().for_each(|problem| references::in_problem(problem, use_main));
-    problem::naming::problems(&mut problems, lowering.problems.before_webhooks);
+    problem::naming::problems(&mut problems, lowering.problems.before_webhooks, &lowering.options);
     faults::add_refusal_values(&mut problems, &types);
     let listed: Vec<&str> =
         lowering.notation.registry.iter().flat_map(x_counterpart::Registry::listed).collect();

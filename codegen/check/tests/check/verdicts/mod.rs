@@ -28,15 +28,17 @@ struct Loaded {
 impl Loaded {
     /// Returns `None` if the document has errors.
     fn from_files(path: &Path, files: &dyn Files) -> Option<Self> {
+        Self::with_options(path, files, Options::default())
+    }
+
+    fn with_options(path: &Path, files: &dyn Files, options: Options) -> Option<Self> {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
         let workspace =
             Workspace::load_with_overlays(path, &[], files, &mut sources, &mut diagnostics)?;
         let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
-        let (lowered, found) = counterpart_openapi::lower(
-            &resolver,
-            &Options { name: "api".to_owned(), ..Options::default() },
-        );
+        let (lowered, found) =
+            counterpart_openapi::lower(&resolver, &Options { name: "api".to_owned(), ..options });
         let lowered = lowered.filter(|_| !diagnostics.has_errors() && !found.has_errors())?;
         Some(Self { remainder: remainder(&lowered), contract: lowered.contract, sources })
     }
@@ -101,7 +103,13 @@ fn documents_are_judged() {
 fn ids_match_the_recorded_ones() {
     let mut ids = String::new();
     for Case { name, old, new } in cases::all() {
-        for (arrow, report) in [('>', compare(&old, &new)), ('<', compare(&new, &old))] {
+        // `diff` falls back on this reading for a stored ID.
+        let [old, new] = [old, new].map(|text| {
+            let files = |_: &Path| Ok(text.as_bytes().to_vec());
+            let options = Options { has_former_conventions: true, ..Options::default() };
+            Loaded::with_options(Path::new("api.yaml"), &files, options).expect("cases are valid")
+        });
+        for (arrow, report) in [('>', new.changes_since(&old)), ('<', old.changes_since(&new))] {
             ids.extend(report.changes.iter().map(|one| format!("{} {arrow} {name}\n", one.id())));
         }
     }

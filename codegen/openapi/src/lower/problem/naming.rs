@@ -1,7 +1,7 @@
 //! Names of problems, of their fields, and of the variants that carry them.
 
 use super::super::names::{Claim, PROBLEMS, Scope, pascal, snake};
-use super::super::status;
+use super::super::{Options, status};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{
     ErrorCase, ErrorKind, MemberSource, Name, Operation, OperationNames, Problem, Type,
@@ -14,19 +14,22 @@ const SEPARATORS: [char; 3] = ['/', '#', ':'];
 /// segments of its code.
 ///
 /// Those from the index `of_webhooks` on get the names that the others leave.
-pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize) {
+pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize, options: &Options) {
     let (first, second) = problems.split_at(of_webhooks.min(problems.len()));
     let mut scope = Scope::avoiding(&PROBLEMS);
-    let names = [assign(&mut scope, first), assign(&mut scope, second)].concat();
+    let names = [first, second].map(|part| assign(&mut scope, part, options)).concat();
     for (problem, rust) in problems.iter_mut().zip(names) {
         problem.rust = rust;
         fields(problem);
     }
 }
 
-fn assign(scope: &mut Scope, problems: &[Problem]) -> Vec<String> {
+fn assign(scope: &mut Scope, problems: &[Problem], options: &Options) -> Vec<String> {
     let claims: Vec<Claim> = problems.iter().map(short_claim).collect();
     let mut names = scope.assign_spellings(&claims);
+    if options.has_former_conventions {
+        return scope.number(&claims, names);
+    }
 
     let clashing = problems.iter().zip(&mut names).filter(|(_, name)| name.is_none());
     let (clashing, slots): (Vec<&Problem>, Vec<_>) = clashing.unzip();

@@ -11,7 +11,8 @@ use super::exemption::Moment;
 use super::github::NewVersion;
 use super::{Diff, Findings, Format, Party};
 use crate::diagnostics;
-use crate::repository::is_ignored;
+use crate::project::repository_around;
+use crate::repository::is_ignored_by;
 use crate::source::{self, Gap, Versions};
 
 pub(super) struct Comparison {
@@ -79,7 +80,10 @@ impl Comparison {
         faults.iter().find(|fault| fault.code == codes::proto::IMPORT)?;
         let mut files = self.diff.sources.all().iter().map(|source| Path::new(source.name()));
         recorded.or_else(|| {
-            let ignored = files.find(|file| file.is_file() && is_ignored(file))?;
+            let ignored = files.find(|file| {
+                let paths = repository_around(file).zip(file.canonicalize().ok());
+                paths.is_some_and(|(top, real)| is_ignored_by(&top, &real))
+            })?;
             Some(Gap::Uncommitted(ignored.to_owned()))
         })
     }

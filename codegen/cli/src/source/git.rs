@@ -16,7 +16,7 @@ use tempfile::TempDir;
 
 use super::gap::Gap;
 use super::tree::{Folder, Object, Tree};
-use crate::repository::{git, is_ignored, top_of_repository};
+use crate::repository::{git, is_ignored_by, top_of_repository};
 use crate::temporary::write_with_folders;
 
 /// Files by which the reader of protos recognises folders to pass over. They are copied with the
@@ -242,7 +242,7 @@ impl Export {
                 return Err(io::ErrorKind::NotFound.into());
             };
             // A reference to a file that was never meant to be there is merely broken.
-            if matches!(self.copy(path)?, Object::Missing) && is_ignored(&self.top.join(path)) {
+            if matches!(self.copy(path)?, Object::Missing) && is_ignored_by(&self.top, path) {
                 self.record(Gap::Uncommitted(path.to_owned()));
             }
             Disk.read(file, MAX_BYTES)

@@ -38,11 +38,6 @@ pub(crate) fn is_ignored_by(top: &Path, path: &Path) -> bool {
         && !ask(&["--literal-pathspecs", "ls-files", "--error-unmatch", "--"])
 }
 
-/// Returns true if the repository of the current folder ignores this path.
-pub(crate) fn is_ignored(path: &Path) -> bool {
-    git(&["check-ignore", "--quiet", "--", &path.to_string_lossy()]).is_ok()
-}
-
 /// Runs git in the repository of the current folder, and returns its output.
 pub(crate) fn git(arguments: &[&str]) -> io::Result<String> {
     git_in(None, arguments)

@@ -45,8 +45,7 @@ impl Document {
 fn hints(loaded: &LoadedDocument) -> Hints {
     let mut hints = Hints::collect(&loaded.resolver(), &loaded.contract);
     // Other warnings are for the author of the document, who runs `counterpart check`.
-    let shown =
-        [codes::load::OVERLAY_TARGET, codes::load::OVERLAY_COMPARISON, codes::load::OVERLAY_PATH];
+    let shown = [codes::load::OVERLAY_TARGET, codes::load::OVERLAY_PATH];
     let warnings = loaded.diagnostics.iter().filter(|found| shown.contains(&found.code));
     hints.warnings = warnings
         .map(|found| render::text_of(found, &loaded.sources, render::Style::Plain))

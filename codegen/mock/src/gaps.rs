@@ -73,8 +73,7 @@ pub(crate) fn find(loaded: &LoadedDocument) -> Vec<Gap> {
 /// severe first.
 pub(crate) fn omissions(gaps: &[Gap], found: &Diagnostics, sources: &Sources) -> Vec<String> {
     let of = |severity| found.iter().filter(move |diagnostic| diagnostic.severity == severity);
-    let of_files =
-        [load::UNRELATED_FILE, load::OVERLAY_TARGET, load::OVERLAY_COMPARISON, load::OVERLAY_PATH];
+    let of_files = [load::UNRELATED_FILE, load::OVERLAY_TARGET, load::OVERLAY_PATH];
     let mut seen = HashSet::new();
     of(Severity::Skipped)
         .chain(of(Severity::Unsupported).filter(|diagnostic| NOTICEABLE.contains(&diagnostic.code)))

@@ -6,7 +6,7 @@ use std::path::{Component, Path, PathBuf};
 use counterpart_check::evolution::judge;
 use counterpart_check::lint;
 use counterpart_check::verdict::Report;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, SourceId};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Severity, SourceId};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides};
@@ -63,10 +63,11 @@ pub(crate) fn read(
     reading.facts.publisher = Some(Publisher::Document(path.to_owned()));
     let workspace = load(path, overlays, files, &mut reading.sources, &mut reading.diagnostics)?;
     reading.documents.extend(workspace.files().map(Path::to_owned));
-    // A faulty overlay would cause diagnostics about lines that are correct.
+    // An overlay that erases values would cause diagnostics about lines that are correct.
     strictness::raise_errors(settings, subject, &mut reading.diagnostics);
-    let is_raised =
-        |found: &Diagnostic| found.error_for.is_some() && found.severity == Severity::Error;
+    let is_raised = |found: &Diagnostic| {
+        found.error_for == Some(ErrorFor::Everyone) && found.severity == Severity::Error
+    };
     if reading.diagnostics.iter().any(is_raised) {
         return None;
     }

@@ -277,6 +277,6 @@ fn route(title: &str) -> String {
 fn handler(operation: &Operation) -> &String {
     match &operation.served {
         Served::By(other) => other,
-        Served::Itself | Served::Skipped => &operation.names.wire,
+        Served::Itself => &operation.names.wire,
     }
 }

@@ -65,7 +65,6 @@ mod tests;
 mod types;
 mod webhooks;
 
-pub use arrange::skipped_operations_change_types;
 pub use client::example::example_call;
 pub use client::unknown_idempotent_operations;
 pub use custom_types::{refused_choices, secret_aliases, unknown_choices};

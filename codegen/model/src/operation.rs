@@ -70,9 +70,6 @@ pub enum Served {
     /// No request distinguishes the operation from this one, which handles its requests. Only
     /// clients have both.
     By(String),
-    /// The operation's `security` is malformed, so a handler can't know whom to admit. Only clients
-    /// and webhook senders have it.
-    Skipped,
 }
 
 /// An operation: one method of a path.
@@ -112,12 +109,6 @@ impl Operation {
     #[must_use]
     pub fn is_served(&self) -> bool {
         self.served == Served::Itself
-    }
-
-    /// Whether no handler serves the operation, not even that of another one.
-    #[must_use]
-    pub fn is_skipped(&self) -> bool {
-        self.served == Served::Skipped
     }
 
     /// The path with the patterns that the document writes into it:

@@ -125,8 +125,7 @@ fn emit_protos(
 /// Describes the contract's size: `2 services with 14 methods, and 31 messages`.
 fn summary(settings: &Settings, reading: &Reading) -> Option<String> {
     if reading.language == Language::OpenApi && !settings.only_types {
-        let operations = reading.http_contract().map(|contract| &contract.operations[..]);
-        let supported = openapi::count_supported(operations.unwrap_or_default());
+        let supported = reading.http_contract().map_or(0, |contract| contract.operations.len());
         return Some(openapi::summary(settings, reading, supported));
     }
 

@@ -3,7 +3,7 @@
 use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::{File, Options, Sides};
-use counterpart_model::{Contract, Operation};
+use counterpart_model::Contract;
 
 use super::{Output, extern_schemas};
 use crate::read::{Model, Reading};
@@ -79,15 +79,10 @@ pub(super) fn summary(settings: &Settings, reading: &Reading, supported: usize) 
     let kind = if settings.selection.is_empty() { "" } else { "selected " };
     let webhooks = match reading.http_contract() {
         Some(contract) if facts.selected_webhooks > 0 => {
-            let supported = count_supported(&contract.webhooks.operations);
+            let supported = contract.webhooks.operations.len();
             format!(" and {supported} of {} webhooks", facts.selected_webhooks)
         }
         _ => String::new(),
     };
     format!("{supported} of {selected} {kind}operations{webhooks} are supported")
-}
-
-/// Counts the operations, without those whose handler is skipped.
-pub(super) fn count_supported(operations: &[Operation]) -> usize {
-    operations.iter().filter(|operation| !operation.is_skipped()).count()
 }

@@ -23,11 +23,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::references::{in_assertions, in_contract, in_shape, in_type};
 use counterpart_model::{
-    Contract, Literal, Member, Operation, Presence, Shape, TaggedUnion, Type, TypeId, Types,
-    UnionVariant,
+    Contract, Literal, Member, Presence, Shape, TaggedUnion, Type, TypeId, Types, UnionVariant,
 };
-
-use super::directions;
 
 /// Whether a discriminator field that a struct has kept can contradict its variant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,29 +49,6 @@ pub(super) fn remove(contract: &mut Contract) -> bool {
         }
     }
     !removable.is_empty()
-}
-
-/// Returns true if a struct keeps its discriminator field only because of an operation that the
-/// server skips.
-///
-/// For example, if only such an operation returns a `Cat` outside its `Pet` union, then generating
-/// that operation for the client adds a field to the `Cat` that handlers use.
-pub fn skipped_operations_change_types(contract: &Contract) -> bool {
-    if !contract.all_operations().any(Operation::is_skipped) {
-        return false;
-    }
-
-    let mut handled = contract.clone();
-    handled.operations.retain(|operation| !operation.is_skipped());
-    handled.webhooks.operations.retain(|webhook| !webhook.is_skipped());
-    handled.prune();
-
-    let [with, without] = [contract.clone(), handled].map(|mut contract| {
-        directions::split(&mut contract);
-        let ids = only_variants(&mut contract).into_keys();
-        ids.map(|id| contract.types.get(id).name.rust.clone()).collect::<BTreeSet<_>>()
-    });
-    !without.is_subset(&with)
 }
 
 /// Returns the structs that lose their discriminator field, each with the property's name, which is

@@ -27,7 +27,6 @@ pub(crate) mod served;
 mod tests;
 mod undeclared;
 
-pub use discriminators::skipped_operations_change_types;
 pub(crate) use discriminators::{Discriminator, discriminator_of};
 pub(crate) use listed_strings::lists_strings;
 

@@ -26,9 +26,6 @@ const CLIENT_METHODS: &[&str] = &[
     "without_repetition",
 ];
 
-/// The methods that normally get an underscore themselves if an operation has their name.
-const YIELDING_METHODS: &[&str] = &["for_url", "with_deadline_from", "with_token_from"];
-
 /// The methods from the runtime's `call!` macro, plus `items` and `pages`. Those two are always
 /// reserved, so that adding a pagination rule doesn't rename a setter.
 const CALL_METHODS: &[&str] =
@@ -37,7 +34,7 @@ const CALL_METHODS: &[&str] =
 /// Returns the name of an operation's client method.
 pub(crate) fn method_name(operation: &Operation, contract: &Contract) -> String {
     let name = &operation.names.method;
-    if !CLIENT_METHODS.contains(&name.as_str()) && !yields_its_name(operation, contract) {
+    if !CLIENT_METHODS.contains(&name.as_str()) {
         return name.clone();
     }
     with_underscores(name, |name| has_operation(name, contract))
@@ -84,22 +81,7 @@ fn is_operation_method(name: &str, contract: &Contract) -> bool {
 
 /// Returns true if an operation's method has this name before collisions are resolved.
 fn has_operation(name: &str, contract: &Contract) -> bool {
-    let mut operations = contract.operations.iter();
-    operations.any(|one| one.names.method == name && !yields_its_name(one, contract))
-}
-
-/// Returns true if the server skips an operation, and the client has another method with its name.
-fn yields_its_name(operation: &Operation, contract: &Contract) -> bool {
-    let name = operation.names.method.as_str();
-    let is_pager = || {
-        let method = name.strip_suffix("_pages").or(name.strip_suffix("_pager"));
-        let mut paged = contract.operations.iter().filter(|one| one.policy.page.is_some());
-        paged.any(|one| Some(one.names.method.trim_start_matches("r#")) == method)
-    };
-    operation.is_skipped()
-        && (YIELDING_METHODS.contains(&name)
-            || contract.schemes.iter().any(|scheme| default_setter_name(scheme) == name)
-            || is_pager())
+    contract.operations.iter().any(|one| one.names.method == name)
 }
 
 /// Appends one underscore, and more as long as the name is taken.

@@ -77,7 +77,7 @@ fn name(operation: &Operation) -> String {
         return format!("{own} (pass-through; {} is the rest of the path)", code(&passing.rest));
     }
     match &operation.served {
-        Served::Itself | Served::Skipped => own,
+        Served::Itself => own,
         Served::By(other) => {
             format!("{own} (client only; servers call the {} handler)", code(other))
         }

@@ -79,7 +79,7 @@ pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
         }
     };
     match &operation.served {
-        Served::Itself | Served::Skipped => docs,
+        Served::Itself => docs,
         Served::By(other) => docs.and(format!(
             "This operation is client-only. Its requests are indistinguishable from `{other}` \
              requests, so the server calls that handler instead."

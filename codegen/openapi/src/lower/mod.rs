@@ -309,12 +309,7 @@ fn lower_sites<'a: 's, 's>(
     lowering: &mut Lowering<'a>,
     sites: impl IntoIterator<Item = &'s Site<'a>>,
 ) -> Vec<Draft<'a>> {
-    let mut drafts: Vec<_> =
-        sites.into_iter().flat_map(|site| operation::lower(lowering, site)).collect();
-    // The operations that a server skips mustn't affect the order of its traits, which is also the
-    // order of its router's type parameters.
-    drafts.sort_by_key(|draft| draft.operation.is_skipped());
-    drafts
+    sites.into_iter().flat_map(|site| operation::lower(lowering, site)).collect()
 }
 
 /// Records where the operations' problems end, and finds the webhooks' shared error schemas.

@@ -211,7 +211,7 @@ fn names<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
 fn needed<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
     let serving = match &site.served {
         Served::By(other) => Some(other.as_str()),
-        Served::Itself | Served::Skipped => None,
+        Served::Itself => None,
     };
     serving.into_iter().chain(
         site.operation.at("/x-counterpart/long-running/poll/operation").and_then(Node::as_str),

@@ -27,17 +27,12 @@ pub(super) fn services(
         declared.iter().map(|(tag, _)| *tag).filter(|tag| used.contains(tag)).map(Some).collect();
     let mut seen: BTreeSet<Option<&str>> = order.iter().copied().collect();
     order.extend(tags.iter().copied().filter(|tag| seen.insert(*tag)));
-    // Only a client has a tag whose operations are all skipped, so it mustn't displace a trait.
-    let handled = operations.iter().zip(tags).filter(|(operation, _)| !operation.is_skipped());
-    let handled: BTreeSet<Option<&str>> = handled.map(|(_, tag)| *tag).collect();
-    let claims = |claim: fn(&str) -> Claim, untagged: &str, suffix: &str| -> Vec<(Claim, bool)> {
+    let claims = |claim: fn(&str) -> Claim, untagged: &str, suffix: &str| -> Vec<Claim> {
         let untagged = || Claim::identifier(untagged).or(format!("{untagged}{suffix}"));
-        order.iter().map(|tag| (tag.map_or_else(untagged, claim), handled.contains(tag))).collect()
+        order.iter().map(|tag| tag.map_or_else(untagged, claim)).collect()
     };
-    let traits =
-        Scope::avoiding(&TRAITS).assign_preferred(claims(Claim::variant, &name.pascal, "Untagged"));
-    let modules =
-        Scope::avoiding(&MODULES).assign_preferred(claims(Claim::field, &name.snake, "_untagged"));
+    let traits = Scope::avoiding(&TRAITS).assign(&claims(Claim::variant, &name.pascal, "Untagged"));
+    let modules = Scope::avoiding(&MODULES).assign(&claims(Claim::field, &name.snake, "_untagged"));
 
     // Routers tell traits apart by this name, which a tag can have too.
     let mut untagged_name = name.wire.clone();

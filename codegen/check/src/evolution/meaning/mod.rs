@@ -117,9 +117,7 @@ impl<'c, 'g> Builder<'c, 'g> {
             unusable_responses: _,
         } = self.contract;
         let mut all = Vec::new();
-        // An operation whose handler is skipped is gone for its callers. Such operations come last,
-        // so the others keep their indices.
-        for operation in operations.iter().filter(|one| !one.is_skipped()) {
+        for operation in operations {
             let service =
                 services.get(operation.service.0 as usize).filter(|_| operation.is_served());
             let node = self.operation(operation);
@@ -128,7 +126,7 @@ impl<'c, 'g> Builder<'c, 'g> {
             all.push(Operation { name, service, node: self.graph.add(node) });
         }
         // Callers receive webhooks, so their changes concern the version of clients.
-        for webhook in webhooks.operations.iter().filter(|one| !one.is_skipped()) {
+        for webhook in &webhooks.operations {
             let mut node = self.operation(webhook);
             node.state(Topic::Webhook, true);
             if let Some(receiver) = webhooks.services.get(webhook.service.0 as usize) {

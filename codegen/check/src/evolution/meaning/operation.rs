@@ -43,7 +43,7 @@ impl<'c> Builder<'c, '_> {
         self.remark(&mut node, Topic::RustName, &format!("{}, {}", names.method, names.request));
         self.remark_state(&mut node, Topic::Deprecated, *deprecated);
         let handler = match served {
-            Served::Itself | Served::Skipped => "its own".to_owned(),
+            Served::Itself => "its own".to_owned(),
             Served::By(other) => format!("the one of `{other}`"),
         };
         node.value(Topic::Handler, Some(handler));

@@ -141,9 +141,7 @@ struct Rule<'f> {
 
 impl<'f> Rule<'f> {
     fn new(contract: &Contract, features: Option<&'f Features>) -> Self {
-        // An operation that the server skips mustn't cost its handlers their conversions.
-        let counted = contract.operations.iter().filter(|one| !one.is_skipped());
-        let with_errors = counted.filter(|one| !one.errors.is_empty());
+        let with_errors = contract.operations.iter().filter(|one| !one.errors.is_empty());
         Self { is_small: with_errors.count() <= MOST_CONVERTED, features }
     }
 

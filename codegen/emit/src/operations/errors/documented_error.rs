@@ -81,11 +81,8 @@ fn declares(contract: &Contract, name: &str) -> bool {
         || services.any(|service| service.rust == name)
 }
 
-/// The errors that get a variant. Those of operations that the crate's server skips are left out,
-/// because that server never sends them.
 fn error_cases(contract: &Contract) -> impl Iterator<Item = &ErrorCase> {
-    let operations = contract.operations.iter().filter(|one| !one.is_skipped());
-    operations.flat_map(|operation| &operation.errors)
+    contract.operations.iter().flat_map(|operation| &operation.errors)
 }
 
 fn coded_variants(modules: &Modules<'_>) -> Variants {

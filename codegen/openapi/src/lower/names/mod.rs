@@ -202,14 +202,6 @@ fn can_begin(first: char) -> bool {
     first == '_' || unicode_ident::is_xid_start(first)
 }
 
-/// Renames the error enum of an operation without a handler if it's `DocumentedError`. The crate's
-/// own enum only yields that name to items that handlers use.
-pub(super) fn avoid_documented_error(operation: &mut counterpart_model::Operation) {
-    if operation.is_skipped() && operation.names.error == "DocumentedError" {
-        operation.names.error.push_str("Case");
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -139,7 +139,6 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
         security,
         policy: Policy::default(),
     };
-    super::names::avoid_documented_error(&mut operation);
     let pending = policy::lower(lowering, site, notation.as_ref(), &mut operation);
     Ok(Draft { operation, notation, pending, tag, is_webhook })
 }

@@ -53,8 +53,7 @@ pub(super) fn lower<'a>(
     let rows = node.get("rows").and_then(|node| gate::rows(lowering, node, operation));
     let audit = node.get("audit").and_then(|node| audit::lower(lowering, site, node));
     let event = node.get("event").and_then(|node| event::lower(lowering, node, operation));
-    // A cursor changes its schema's type, which the handlers of other operations may use.
-    if let Some(node) = node.get("page").filter(|_| !operation.is_skipped()) {
+    if let Some(node) = node.get("page") {
         let page = page::lower(lowering, site, node, operation);
         if let Some((page, cursor)) = page {
             operation.policy.page = Some(page);

@@ -141,23 +141,19 @@ pub(in super::super) fn choices(operations: &mut [Operation]) {
             scope.take(taken);
         }
     }
-    let mut choices = Vec::new();
+    let mut choices: Vec<&mut String> = Vec::new();
     for operation in operations {
-        let is_handled = !operation.is_skipped();
         let responses = operation.responses.iter_mut().map(|response| &mut response.choice);
         let errors = operation.errors.iter_mut().filter_map(|case| match &mut case.kind {
             ErrorKind::Codeless { choice, .. } => Some(choice),
             ErrorKind::Coded(_) | ErrorKind::Bare { .. } => None,
         });
         let body = operation.body.iter_mut().map(|body| &mut body.choice);
-        let own = body.chain(responses).chain(errors).flatten();
-        choices.extend(own.map(|choice| (choice, is_handled)));
+        choices.extend(body.chain(responses).chain(errors).flatten());
     }
-    let claims = choices
-        .iter()
-        .map(|(choice, is_handled)| (Claim::identifier(choice.as_str()), *is_handled));
-    let names = scope.assign_preferred(claims.collect());
-    choices.into_iter().zip(names).for_each(|((choice, _), name)| *choice = name);
+    let claims: Vec<Claim> =
+        choices.iter().map(|choice| Claim::identifier(choice.as_str())).collect();
+    choices.into_iter().zip(scope.assign(&claims)).for_each(|(choice, name)| *choice = name);
 }
 
 /// The part of a code that names a type: the last part of a URI, or any other code as a whole.

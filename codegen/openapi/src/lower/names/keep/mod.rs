@@ -116,7 +116,6 @@ fn operations(operations: &mut [Operation], earlier: &[Operation]) {
         names.request = format!("{}Request", names.stem);
         names.response = format!("{}Response", names.stem);
         names.error = format!("{}Error", names.stem);
-        super::avoid_documented_error(operation);
     }
 }
 

@@ -212,7 +212,7 @@ where
     let endpoint = plugin::counterpart_grpc::standard::endpoint("http://localhost")?;
     Ok(endpoint
         // A local socket can't fail silently, and a provider may be too busy to answer a ping.
-        .http2_keep_alive_interval(std::time::Duration::from_hours(24 * 365))
+        .http2_keep_alive_interval(Duration::from_hours(24 * 365))
         .http2_max_header_list_size(MAX_ERROR_SIZE)
         .connect_with_connector(connector)
         .await?)

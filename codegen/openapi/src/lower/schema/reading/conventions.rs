@@ -132,7 +132,7 @@ impl<'a> SchemaReader<'a> {
         match format {
             // An `f64` would round large values.
             "int64" | "uint64" if facts.typed => {
-                facts.types = facts.types.without(TypeSet::FRACTION)
+                facts.types = facts.types.without(TypeSet::FRACTION);
             }
             // Kubernetes reads `6443` as a port's number, and `"6443"` as its name.
             "int-or-string" if facts.typed || !facts.unions.is_empty() => {

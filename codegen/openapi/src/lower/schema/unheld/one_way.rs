@@ -43,12 +43,12 @@ pub(super) fn compare<'a>(
 
             // For a client, `readOnly` changes nothing about an optional property.
             let is_required = member.one_way.is_none() && member.presence == Presence::Required;
-            let is_set =
+            let is_writable =
                 is_required || reader.has_server && (!member.read_only || write_only.is_some());
             let is_sent = !matches!(member.one_way, Some(OneWay::WriteOnly { .. }));
             let found = [
                 (WRITE_ONLY, write_only.filter(|_| is_sent), read_only.is_some()),
-                (READ_ONLY, read_only.filter(|_| is_set), write_only.is_some()),
+                (READ_ONLY, read_only.filter(|_| is_writable), write_only.is_some()),
             ];
             for (keyword, place, has_both) in found {
                 let Some(place) = place else { continue };

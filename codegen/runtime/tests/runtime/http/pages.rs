@@ -193,6 +193,9 @@ fn a_refused_position_only_ends_a_list_if_it_may_be_beyond_the_end() {
             (json!({ "status": "fail" }), false, true),
             (json!({ "status": "failed" }), false, false),
             (json!({ "code": 500, "status": "fail" }), false, false),
+            (json!({ "code": 404, "status": "error" }), false, false),
+            (json!({ "code": 400, "status": "error", "data": [] }), false, false),
+            (json!({ "code": 404, "errcode": -1 }), false, false),
         ] {
             let pages = [json!({ "data": [1] }), last];
             let ends = [&pages[1..], &pages].map(|pages| is_list(rule.clone(), pages));

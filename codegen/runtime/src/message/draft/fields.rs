@@ -16,13 +16,9 @@ use std::borrow::Cow;
 const USUAL_QUERY: usize = 128;
 
 impl Draft {
-    /// Writes the next parameter of a request. Null is skipped.
+    /// Writes the next parameter of a request.
     pub fn parameter(&mut self, value: &(impl Encode + ?Sized)) {
-        // the body is written separately
-        let mut unwritten = self.unwritten.iter();
-        let next = unwritten.find(|field| field.place != Place::Body);
-        self.unwritten = unwritten.as_slice();
-        let Some(parameter) = next else { return };
+        let Some(parameter) = self.next_parameter() else { return };
         let w = written_into(std::mem::take(&mut self.buffer), value);
         if w.has_non_finite {
             return self.fault(parameter, error_text::NOT_FINITE);
@@ -37,8 +33,29 @@ impl Draft {
             return self
                 .fault(parameter, "contains a position instead of a cursor from the server");
         }
-        self.field(parameter, &json);
+        // Only JSON has a `null`. In other styles, a required parameter's absence stands for it.
+        if json != b"null" || parameter.style == Style::Json || parameter.place == Place::Path {
+            self.field(parameter, &json);
+        } else if !parameter.is_nullable {
+            self.fault(parameter, "is `null`, which its style cannot represent");
+        }
         self.buffer = json;
+    }
+
+    /// Like [`parameter`](Self::parameter), but skips a parameter that isn't set.
+    pub fn optional_parameter(&mut self, value: Option<&impl Encode>) {
+        match value {
+            Some(value) => self.parameter(value),
+            None => _ = self.next_parameter(),
+        }
+    }
+
+    fn next_parameter(&mut self) -> Option<&'static Parameter> {
+        // the body is written separately
+        let mut unwritten = self.unwritten.iter();
+        let next = unwritten.find(|field| field.place != Place::Body);
+        self.unwritten = unwritten.as_slice();
+        next
     }
 
     /// Writes a header field of a response. Null is skipped.
@@ -48,7 +65,9 @@ impl Draft {
             return self.fault(field, error_text::UNFIT);
         }
         let json = w.into_bytes();
-        self.field(field, &json);
+        if json != b"null" {
+            self.field(field, &json);
+        }
         self.buffer = json;
     }
 
@@ -85,9 +104,6 @@ impl Draft {
             return self.fault(parameter, error_text::TOO_DEEP);
         };
         let value = Value::root(&tape);
-        if value.is_null() && parameter.place != Place::Path {
-            return;
-        }
         if parameter.is_set_cookie() && value.kind() == Kind::Array {
             let cookies =
                 value.tape.elements(value.node).map(|item| text(parameter, value.at(item)));

@@ -158,6 +158,9 @@ macro_rules! __write {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_request_field {
+    ($w:ident optional; query $at:tt $(.$how:ident $how_arg:tt)*; $value:expr) => { $w.optional_parameter($value.as_ref()) };
+    ($w:ident optional; header $at:tt $(.$how:ident $how_arg:tt)*; $value:expr) => { $w.optional_parameter($value.as_ref()) };
+    ($w:ident optional; cookie $at:tt $(.$how:ident $how_arg:tt)*; $value:expr) => { $w.optional_parameter($value.as_ref()) };
     ($w:ident $presence:ident; path $at:tt $(.$how:ident $how_arg:tt)*; $value:expr) => { $w.parameter($value) };
     ($w:ident $presence:ident; query $at:tt $(.$how:ident $how_arg:tt)*; $value:expr) => { $w.parameter($value) };
     ($w:ident $presence:ident; header $at:tt $(.$how:ident $how_arg:tt)*; $value:expr) => { $w.parameter($value) };

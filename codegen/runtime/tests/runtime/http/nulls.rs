@@ -37,6 +37,13 @@ request! {
         pub body: Edit = choice => required,
     }
 }
+request! {
+    pub struct Search: GET "/notes" {
+        pub owner: Option<String> = query("owner").content("application/json").nullable() => required nullable(Value::string),
+        pub tag: Option<Json> = query("tag").content("application/json") => optional value,
+        pub any: Option<Json> = query("any").guess() => optional value,
+    }
+}
 
 fn update(body: Edit) -> Update {
     Update { since: None, filter: None, body }
@@ -60,6 +67,18 @@ async fn a_required_null_is_omitted_and_valid() {
         assert_eq!(sent.uri(), "/notes");
         assert!(!String::from_utf8_lossy(sent.body()).contains("owner"), "{sent:?}");
     }
+}
+
+#[tokio::test]
+async fn only_a_json_parameter_is_sent_as_null() {
+    let null = || Some("null".parse::<Json>().unwrap());
+    for (tag, uri) in [(None, "/notes?owner=null"), (null(), "/notes?owner=null&tag=null")] {
+        let request = Search { owner: None, tag, any: None };
+        assert_eq!(send(request, Client::with_request_validation).await.unwrap().uri(), uri);
+    }
+
+    let violations = refusal(Search { owner: None, tag: None, any: null() }, identity).await;
+    assert_eq!(violations, ["query parameter `any` is `null`, which its style cannot represent"]);
 }
 
 #[tokio::test]

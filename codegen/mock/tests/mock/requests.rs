@@ -45,6 +45,37 @@ async fn a_write_refuses_a_deep_object_with_only_undeclared_properties() {
 }
 
 #[tokio::test]
+async fn a_write_refuses_a_typo_at_any_depth_and_in_any_style() {
+    let owner = "{ type: object, properties: { name: { type: string } } }";
+    let nested = format!(
+        "{{ type: object, properties: {{ owner: {owner}, any: {{ type: array, items: {owner} }} }} }}"
+    );
+    let deep = format!("style: deepObject, schema: {nested}");
+    let nullable = "{ type: [object, 'null'], properties: { name: { type: string } } }";
+    for (keys, query) in [
+        (deep.clone(), "filter[owner][name]=ada"),
+        (deep, "filter[any][0][name]=ada"),
+        (format!("schema: {owner}"), "filter[name]=ada"),
+        (format!("required: true, schema: {nullable}"), "filter[name]=ada"),
+        (format!("explode: false, schema: {owner}"), "filter=name,ada"),
+        (
+            format!("content: {{ application/json: {{ schema: {owner} }} }}"),
+            "filter=%7B%22name%22:%22ada%22%7D",
+        ),
+    ] {
+        let mock = accepting(&format!("parameters: [{{ name: filter, in: query, {keys} }}]"));
+        let typo = query.replace("name", "nmae");
+        for (request, status) in [
+            (format!("DELETE /?{query}"), 204),
+            (format!("DELETE /?{typo}"), 400),
+            (format!("GET /?{typo}"), 204),
+        ] {
+            assert_eq!(send(&mock, &request).await.status, status, "{request} for {keys}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_missing_required_value_is_null_if_its_schema_allows_that() {
     for (ty, status) in [("[string, 'null']", 204), ("string", 400)] {
         let schema = format!("{{ type: {ty} }}");

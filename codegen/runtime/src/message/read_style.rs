@@ -1,5 +1,6 @@
 //! Parsing the text of a parameter into JSON, according to its style.
 
+use super::deep::Level;
 use super::kind::{is_json, push_quoted};
 use super::pairs::{Pair, grouped};
 use super::percent::{Plus, decode};
@@ -261,7 +262,7 @@ pub(crate) fn push_pairs(
 /// The default style writes the empty object as nothing, so a required object may be empty or
 /// missing if none of its properties is sent. It is only taken for empty if the method is safe,
 /// since a `DELETE` with an empty filter may delete everything. For the same reason, other
-/// methods refuse a `deepObject` with only undeclared properties.
+/// methods refuse an object in any style if it only has undeclared properties.
 pub(crate) fn push_query(
     out: &mut String,
     parameter: &Parameter,
@@ -273,7 +274,7 @@ pub(crate) fn push_query(
     let is_sent = push_pairs(out, parameter, pairs, others)?;
     let is_safe = || matches!(method, "GET" | "HEAD" | "OPTIONS" | "QUERY");
     let json = out.split_at(start).1;
-    if parameter.style == Style::Deep && is_sent && !is_safe() && is_misspelled(parameter, json) {
+    if is_sent && !is_safe() && is_misspelled(parameter.kind_in_brackets(), json) {
         return Err(error_text::FOREIGN.into());
     }
 
@@ -291,8 +292,7 @@ pub(crate) fn push_query(
     Ok(true)
 }
 
-/// Whether the JSON is an object without any property that the parameter takes, as it is for the
-/// misspelt `filter[stauts]=done`.
+/// Whether the JSON is an object without any property that the parameter takes.
 fn is_read_as_empty(parameter: &Parameter, json: &str) -> bool {
     let Ok(tape) = Tape::new(json.as_bytes()) else { return false };
     let root = Value::root(&tape);
@@ -300,15 +300,30 @@ fn is_read_as_empty(parameter: &Parameter, json: &str) -> bool {
     root.byte() == b'{' && !tape.keys(root.node).any(is_taken)
 }
 
-/// Whether the JSON is a nonempty object with none of the properties that the parameter declares.
-fn is_misspelled(parameter: &Parameter, json: &str) -> bool {
-    let (Some(([_, ..], None)), Ok(tape)) = (parameter.kind.object(), Tape::new(json.as_bytes()))
-    else {
-        return false;
-    };
-    let root = Value::root(&tape);
-    let is_declared = |key| parameter.kind.names(&tape.str(key));
-    root.byte() == b'{' && root.nodes() > 1 && !tape.keys(root.node).any(is_declared)
+/// Whether the JSON has values, but only in undeclared properties, as for `filter[stauts]=done` or
+/// `filter[owner][nmae]=ada`.
+fn is_misspelled(kind: Kind, json: &str) -> bool {
+    kind.has_objects()
+        && Tape::new(json.as_bytes())
+            .is_ok_and(|tape| is_all_undeclared(Level::root(kind), Value::root(&tape)))
+}
+
+/// The tape's depth limits the recursion.
+fn is_all_undeclared(level: Level<'_>, value: Value<'_>) -> bool {
+    let (tape, node) = (value.tape, value.node);
+    let holds_for = |kind: Kind, inner: u32| is_all_undeclared(level.inner(kind), value.at(inner));
+    match (value.byte(), level.kind.sole_items(), level.kind.object()) {
+        _ if value.nodes() == 1 => false,
+        (b'[', Some(items), _) => tape.elements(node).all(|item| holds_for(items, item)),
+        (b'{', _, Some((named, rest))) if !named.is_empty() || rest.is_some() => {
+            tape.keys(node).all(|key| {
+                let name = tape.str(key);
+                let is_declared = rest.is_some() || level.kind.names(&name);
+                !is_declared || holds_for(level.kind.member(&name), key + 1)
+            })
+        }
+        _ => false,
+    }
 }
 
 /// Writes the values that use the name of the parameter.

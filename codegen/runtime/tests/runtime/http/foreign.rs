@@ -5,11 +5,14 @@ use super::ping::{PingError, PingRequest};
 use super::shop::next;
 use counterpart::client::{Error, ErrorKind, Tolerance, Transport, TransportFuture};
 use counterpart::message::{Read, Response};
-use counterpart::{Body, Events, object, responses};
+use counterpart::{Body, Events, UndeclaredProperties, object, responses};
 
+// A client keeps this type's undeclared properties, but they still count as undeclared.
 object! {
     pub struct User, open {
         pub name: Option<String> = optional "name" string_if,
+        ..
+        pub additional: UndeclaredProperties = undeclared,
     }
 }
 responses! {

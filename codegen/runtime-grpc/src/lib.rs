@@ -159,7 +159,7 @@ pub mod __private {
     pub use crate::descriptor_set::DescriptorPart;
     pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
-    pub use crate::strict::codec::{ClientCodec, ServerCodec, ValidatingCodec};
+    pub use crate::strict::codec::{ClientCodec, OneResponseCodec, ServerCodec, ValidatingCodec};
     pub use crate::strict::problem::{ErrorFields, duration};
 }
 

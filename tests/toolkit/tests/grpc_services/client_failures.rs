@@ -42,14 +42,14 @@ async fn a_response_that_is_too_large_is_no_error_of_the_server() {
 #[tokio::test]
 async fn a_second_response_is_an_error() {
     // This server has made every method's response a stream.
-    let newer = axum::Router::new().fallback(async || {
-        let status = (http::HeaderName::from_static("grpc-status"), "0".parse().unwrap());
-        let trailers = std::future::ready(Some(Ok(HeaderMap::from_iter([status]))));
-        let two_messages = Full::new(Bytes::from_static(&[0; 10])).with_trailers(trailers);
-        ([("content-type", "application/grpc")], axum::body::Body::new(two_messages))
-    });
-    let client = Client::new(tonic::service::Routes::from(newer));
+    let mut newer = Fixed { body: &[0; 10], ..Fixed::default() };
+    newer.trailers.insert("grpc-status", "0".parse().unwrap());
 
+    let strict = ledger::client::Client::from_tonic_client(LedgerClient::new(newer.clone()));
+    let error = strict.book(Entry::default()).await.unwrap_err();
+    assert!(matches!(error, counterpart_grpc::CallError::Violation(_)), "{error:?}");
+
+    let client = Client::new(newer);
     assert_eq!(client.get(item("a", 0)).await.unwrap_err().code(), Code::Internal);
     assert_eq!(client.stock(tokio_stream::empty()).await.unwrap_err().code(), Code::Internal);
     let items = client.list(item("a", 0)).await.unwrap().into_inner();

@@ -144,6 +144,9 @@ impl tonic_build::Method for TonicMethod<'_> {
 
     fn codec_path(&self) -> &'static str {
         match (self.side, self.check) {
+            (Side::Client, _) if matches!(self.method.output, Output::One(_)) => {
+                "counterpart_grpc::__private::OneResponseCodec"
+            }
             (Side::Client, _) => "counterpart_grpc::__private::ClientCodec",
             (Side::Server, RequestCheck::None) => "counterpart_grpc::__private::ServerCodec",
             (Side::Server, RequestCheck::Own) => "counterpart_grpc::__private::ValidatingCodec",

@@ -69,7 +69,8 @@ pub trait Routes: Send + Sync + 'static {
 /// A call is *abandoned* when its caller disconnects or cancels it, or when its deadline expires.
 /// A unary handler that has begun keeps running then, so that a write isn't left half done. It's
 /// cancelled with a warning after another 20 seconds, or if the service already has 1,000
-/// abandoned handlers.
+/// abandoned handlers. It continues on a task of its own, outside your layers, so read their
+/// task-local values before the first `.await`.
 ///
 /// These handlers are dropped at once instead:
 ///

@@ -42,9 +42,8 @@ pub async fn wait_for_writes() {
 /// A running handler, which moves to a task of its own if this future is dropped.
 pub(super) struct Write<'c, R, E> {
     call: &'c Call,
-    /// Boxed, because a future can't move once it has been polled.
-    handler: Option<Handler<R, E>>,
-    unfinished: Option<Unfinished>,
+    /// The handler is boxed, because a future can't move once it has been polled.
+    running: Option<(Handler<R, E>, Unfinished)>,
     /// [`abandon`], whose bounds `Drop` can't have.
     abandon: fn(&Call, Handler<R, E>, Unfinished),
 }
@@ -53,7 +52,7 @@ type Handler<R, E> = Pin<Box<dyn Future<Output = Result<R, Failure<E>>> + Send>>
 
 impl<'c, R: 'static, E: MethodError> Write<'c, R, E> {
     pub(super) fn new(call: &'c Call, handler: Handler<R, E>) -> Self {
-        Self { call, handler: Some(handler), unfinished: None, abandon }
+        Self { call, running: Some((handler, Unfinished::new())), abandon }
     }
 }
 
@@ -62,11 +61,11 @@ impl<R, E> Future for Write<'_, R, E> {
 
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         // It's taken out, so that it isn't resumed after a panic.
-        let mut handler = self.handler.take().expect("a finished future isn't polled");
+        let (mut handler, unfinished) =
+            self.running.take().expect("a finished future isn't polled");
         let polled = handler.as_mut().poll(context);
         if polled.is_pending() {
-            self.handler = Some(handler);
-            self.unfinished.get_or_insert_with(Unfinished::new);
+            self.running = Some((handler, unfinished));
         }
         polled
     }
@@ -74,14 +73,14 @@ impl<R, E> Future for Write<'_, R, E> {
 
 impl<R, E> Drop for Write<'_, R, E> {
     fn drop(&mut self) {
-        if let (Some(handler), Some(unfinished)) = (self.handler.take(), self.unfinished.take()) {
+        if let Some((handler, unfinished)) = self.running.take() {
             (self.abandon)(self.call, handler, unfinished);
         }
     }
 }
 
-/// Counts a handler from its first wait. Counting from its abandonment would be too late for a
-/// shutdown, since a connection can end before its calls are dropped.
+/// Counts a handler from its start. Counting from its abandonment would be too late for a shutdown,
+/// since a connection can end before its calls are dropped, even while a handler blocks its thread.
 struct Unfinished(());
 
 impl Unfinished {

@@ -1,6 +1,7 @@
 //! Likely mistakes in the setup of a client or in its document, which the server's response
 //! alone does not reveal.
 
+use super::report::origin;
 use crate::client::Client;
 use crate::client::closest::is_problem;
 use crate::client::credential::WITHOUT_SCHEME;
@@ -19,6 +20,14 @@ use std::any::TypeId;
 
 /// The maximum number of characters that are shown of a redirect's target.
 const LONGEST_TARGET: usize = 200;
+
+/// What the command for a repair says about a call. It has none of the call's values.
+#[derive(Clone, Copy)]
+pub(super) struct RepairedCall<'a> {
+    pub(super) name: CallName,
+    /// From [`public_base_url`].
+    pub(super) base_url: Option<&'a str>,
+}
 
 /// Words for the end of an error's text.
 pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) -> Option<String> {
@@ -65,20 +74,26 @@ pub(in crate::client) fn overlay_for_untyped_json(
 }
 
 /// The next step after a tolerant client has failed to decode a response. Only a success with JSON
-/// that reports no failure suggests a wrong document. The text has nothing from the call.
-pub(super) fn overlay_for_mismatch(name: CallName, response: &RawResponse) -> Option<String> {
+/// that reports no failure suggests a wrong document.
+pub(super) fn overlay_for_mismatch(
+    call: RepairedCall<'_>,
+    response: &RawResponse,
+) -> Option<String> {
     let RawResponse { status, headers, body, .. } = response;
     let is_result = status.is_success()
         && Mode::Tolerant.scan(body).is_ok()
         && !reports_failure(body)
         && !is_problem(&Head::new(*status, headers.clone()));
-    is_result.then(|| repair_command(name))?
+    is_result.then(|| repair_command(call))?
 }
 
 /// The next step after a redirect that only adds or removes the path's trailing slash.
-pub(super) fn overlay_for_redirect(name: CallName, response: &RawResponse) -> Option<String> {
+pub(super) fn overlay_for_redirect(
+    call: RepairedCall<'_>,
+    response: &RawResponse,
+) -> Option<String> {
     let location = response.headers.get(LOCATION)?.to_str().ok()?.split(['?', '#']).next()?;
-    let path = name.spec.path.split('?').next()?;
+    let path = call.name.spec.path.split('?').next()?;
     let mut found = location.trim_end_matches('/').rsplit('/');
     let has_path = path
         .trim_matches('/')
@@ -86,23 +101,37 @@ pub(super) fn overlay_for_redirect(name: CallName, response: &RawResponse) -> Op
         .all(|segment| found.next().is_some_and(|found| found == segment || segment.contains('{')));
 
     let is_respelled = has_path && location.ends_with('/') != path.ends_with('/');
-    (response.status.is_redirection() && is_respelled).then(|| repair_command(name))?
+    (response.status.is_redirection() && is_respelled).then(|| repair_command(call))?
 }
 
 /// Each contract gets its own file, since a project may call several APIs. For a write, `conform`
 /// finds a `GET` that returns the same schema.
-fn repair_command(CallName { contract, spec }: CallName) -> Option<String> {
+fn repair_command(call: RepairedCall<'_>) -> Option<String> {
+    let CallName { contract, spec } = call.name;
+    let quoted = |text: &str| format!("'{}'", text.replace('\'', r"'\''"));
+    let server = call.base_url.map_or_else(|| "SERVER".to_owned(), quoted);
     // A webhook has no path, and `conform` doesn't call it.
     let path = spec.path.split('?').next().filter(|path| path.starts_with('/'))?;
-    let path = path.replace('\'', r"'\''");
+    let operation = quoted(&format!("{} {path}", spec.method));
     let suffix = contract.map(|contract| format!("-{contract}")).unwrap_or_default();
     let suffix = suffix.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-");
     Some(format!(
-        "to repair the document, run `counterpart conform SERVER --write-overlay \
-         observed{suffix}.yaml --only '{} {path}'`, with `--value` for parameters and `--header` \
-         for credentials",
-        spec.method
+        "to repair the document, run `counterpart conform {server} --write-overlay \
+         observed{suffix}.yaml --only {operation}`, with `--value` for parameters and `--header` \
+         for credentials"
     ))
+}
+
+/// The base URL without a password, and with a placeholder for a path that may contain a key.
+pub(super) fn public_base_url(client: &Client) -> Option<String> {
+    let base = client.transport().base_url()?;
+    let path = base.path().trim_end_matches('/');
+    let path = if is_public(client, path) { path } else { "/BASE_PATH" };
+    Some(origin(client.transport())? + path)
+}
+
+fn is_public(client: &Client, base_path: &str) -> bool {
+    base_path.is_empty() || client.0.documented_path.as_deref() == Some(base_path)
 }
 
 /// The text omits the password and the query of the target, which can be a signature, and the path
@@ -120,8 +149,8 @@ fn redirect(client: &Client, headers: &HeaderMap) -> Option<String> {
 
     let base = client.transport().base_url();
     let base_path = base.as_ref().map_or("", |base| base.path().trim_end_matches('/'));
-    let is_public = base_path.is_empty() || client.0.documented_path.as_deref() == Some(base_path);
-    let target = if is_public { target } else { target.replace(base_path, "/…") };
+    let target =
+        if is_public(client, base_path) { target } else { target.replace(base_path, "/…") };
     Some(format!("it redirects to `{}`", one_line(&target, LONGEST_TARGET)))
 }
 

@@ -1,6 +1,8 @@
 //! What is known about a failed call, and the text that says it.
 
-use super::hint::{hint, overlay_for_mismatch, overlay_for_redirect};
+use super::hint::{
+    RepairedCall, hint, overlay_for_mismatch, overlay_for_redirect, public_base_url,
+};
 use super::validation_message::ValidationMessage;
 use super::{Cause, DecodeFailure, TransportError, UNSENDABLE};
 use crate::client::closest::Mismatch;
@@ -32,6 +34,8 @@ pub(crate) struct Report {
     validation_message: Option<ValidationMessage>,
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
+    /// Only set for a response that may call for a repair of the document.
+    base_url: Option<String>,
     internal_cause: Option<InternalCause>,
     pub(in crate::client) hints: Vec<String>,
     /// Only used if the response is undocumented.
@@ -60,6 +64,8 @@ impl Report {
                 .filter(|message| !repeats_status(&message.text, response.status))
         });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
+        let may_be_repaired = response.as_ref().is_some_and(|one| one.status.as_u16() < 400);
+        let base_url = if may_be_repaired { public_base_url(client) } else { None };
         let verdict = history.verdict(idempotence);
         Self {
             name,
@@ -68,6 +74,7 @@ impl Report {
             secret_properties,
             validation_message,
             origin,
+            base_url,
             internal_cause: None,
             hints: Vec::new(),
             mismatch: Mismatch::Label,
@@ -158,10 +165,11 @@ impl Report {
             _ => false,
         };
         let response = self.response.as_ref().filter(|_| self.is_tolerant)?;
+        let call = RepairedCall { name: self.name, base_url: self.base_url.as_deref() };
         if is_mismatch {
-            overlay_for_mismatch(self.name, response)
+            overlay_for_mismatch(call, response)
         } else {
-            overlay_for_redirect(self.name, response)
+            overlay_for_redirect(call, response)
         }
     }
 
@@ -220,7 +228,7 @@ impl Report {
 }
 
 /// Every other part of the base URL can contain a password or a key.
-fn origin(transport: &dyn Transport) -> Option<String> {
+pub(super) fn origin(transport: &dyn Transport) -> Option<String> {
     let url = transport.base_url()?;
     let port = url.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
     Some(format!("{}://{}{port}", url.scheme_str()?, url.host()?))

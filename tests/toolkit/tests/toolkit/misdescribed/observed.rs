@@ -97,7 +97,7 @@ fn outcome(path: &str, body: &str, result: &Result<String, String>) -> Outcome {
     match result {
         Ok(value) if json(value) == json(body) => Whole,
         Ok(_) => Part,
-        Err(error) if error.ends_with(&advice) && !error.contains("127.0.0.1") => Advice,
+        Err(error) if error.ends_with(&advice) => Advice,
         Err(error) => {
             assert!(!error.contains("overlay"), "{error}");
             Error
@@ -153,6 +153,16 @@ async fn a_write_names_its_command_and_a_strict_client_gets_no_advice() {
     let strict = client.with_tolerance(Tolerance::Strict);
     let error = text(strict.put_project(project()).await).unwrap_err();
     assert!(error.ends_with("but is an array"), "{error}");
+}
+
+#[tokio::test]
+async fn the_command_has_the_base_url_without_a_key_in_its_path() {
+    let origin = listen(Router::new().fallback(|| async { axum::Json([7]) })).await;
+    for (base, shown) in [(origin.clone(), ""), (format!("{origin}/hunter2"), "/BASE_PATH")] {
+        let error = text(before::client::Client::new(base).get_user().await).unwrap_err();
+        let command = format!("`counterpart conform '{origin}{shown}' --write-overlay");
+        assert!(error.contains(&command) && !error.contains("hunter2"), "{error}");
+    }
 }
 
 #[tokio::test]

@@ -196,11 +196,10 @@ impl<'w> Walk<'_, 'w, '_> {
             return false;
         }
 
-        // A client reads the value as the union's `Unrecognized`, which callers treat as an error.
-        let can_grow = |one: Node<'_>| is_union(one) && wrong_types::variant_list(one).is_some();
         let remedy = if self.sent.has_value(at.name, at.value) {
             Remedy::Leave("the run has sent that value")
-        } else if wrong.iter().any(|place| can_grow(place.schema)) {
+        } else if parts.iter().any(|part| is_union(*part)) {
+            // A client would read it as `Unrecognized`, which callers treat as an error.
             Remedy::Repair
         } else if wrong_types::is_tolerated(parts, at, &self.observation.response.body) {
             Remedy::Leave("a tolerant client reads that")
@@ -223,8 +222,9 @@ impl<'w> Walk<'_, 'w, '_> {
 
         for place in wrong {
             let (schema, name) = widened(place);
+            let was_union = flatten(source, &[schema], None).into_iter().any(is_union);
             let remedy = match remedy {
-                Remedy::Repair if self.is_page_list(schema) && !is_union(schema) => Remedy::Leave(
+                Remedy::Repair if self.is_page_list(schema) && !was_union => Remedy::Leave(
                     "it may be a page's list, and an operation loses its pager if that's a union",
                 ),
                 other => other,

@@ -52,7 +52,7 @@ pub(super) fn holds<'w>(source: &Source<'w>, schema: Node<'w>, value: &Value) ->
 
 /// The keyword that lists a union's variants, if the schema says nothing else about its values, so
 /// that an action can append another.
-pub(super) fn variant_list(schema: Node<'_>) -> Option<&str> {
+fn variant_list(schema: Node<'_>) -> Option<&str> {
     let mut keywords = schema.members().filter(|keyword| !ANNOTATIONS.contains(&keyword.name));
     let only = keywords.next().filter(|_| keywords.next().is_none())?;
     matches!(only.name, "anyOf" | "oneOf").then_some(only.name)
@@ -139,23 +139,21 @@ fn fits_format(schema: Node<'_>, value: &Value) -> bool {
 }
 
 /// Returns true if a tolerant client reads a value that the parts don't [hold](holds).
-/// `body` is the whole response.
+/// None of them may be a union. `body` is the whole response.
 pub(super) fn is_tolerated(parts: &[Node<'_>], at: Position<'_>, body: &[u8]) -> bool {
     let has = |keyword: &str| parts.iter().any(|part| part.get(keyword).is_some_and(has_content));
     let is_free_form =
         !["properties", "additionalProperties", "patternProperties"].into_iter().any(has);
     let is_string_enum = has("enum") && !at.value.is_string();
 
-    // If none of the parts refuses the value itself, it's a union's `Unrecognized` variant.
     let mut refusing =
         parts.iter().filter(|part| !fits_type(**part, at.value) || !fits_format(**part, at.value));
     refusing.all(|part| match types(*part)[..] {
-        [] => false,
         ["object"] => is_free_form,
         [_] => {
             !at.is_in_union && !is_string_enum && decodes(*part, &as_written(*part, at.value, body))
         }
-        _ => true,
+        _ => false,
     })
 }
 

@@ -149,6 +149,21 @@ fn a_property_of_a_wrong_type_becomes_a_union() {
 }
 
 #[test]
+fn a_union_gains_a_variant_however_it_is_written() {
+    let reference = "{ $ref: 'SCHEMAS/Either' }";
+    for schema in [
+        reference,
+        &format!("{{ anyOf: [{reference}, {{ type: 'null' }}] }}"),
+        "{ type: [string, array] }",
+        "{ anyOf: [$User, $Tags], x-note: 1 }",
+    ] {
+        let either = "\n    Either: { oneOf: [$User, $Tags] }";
+        let document = document("3.1.0", &(with_property(schema) + either), None);
+        assert_repaired(&answering(&document, 200, r#"{"a":true}"#), "Boolean(bool)");
+    }
+}
+
+#[test]
 fn a_body_with_another_layout_gets_a_schema_that_refuses_failures() {
     let list = "{ type: array, items: $User }";
     let list_of_required =

@@ -195,7 +195,9 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
     if enum_lacks_null(schema) {
         update.push(("enum", Literal::Array(vec![Literal::Null])));
     }
-    if let Some(replaced) = replaced {
+    let has_new_type = update.iter().any(|(keyword, _)| *keyword == "type");
+    let single_type = schema.get("type").filter(|name| has_new_type && name.as_str().is_some());
+    for replaced in single_type.into_iter().chain(replaced) {
         actions.remove(
             &actions.path(replaced),
             "The next action moves this into a schema that allows null",
@@ -207,8 +209,8 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
 /// The keyword that has to be removed, and the keywords to merge into the schema.
 type NullEdit<'w> = (Option<Node<'w>>, Vec<(&'static str, Literal)>);
 
-/// In OpenAPI 3.1, each keyword has to allow `null` by itself. An update appends to a list, and
-/// replaces a string.
+/// In OpenAPI 3.1, each keyword has to allow `null` by itself. An update appends to a list, but a
+/// single type has to be removed first.
 fn null_as_type(schema: Node<'_>) -> Option<NullEdit<'_>> {
     let null = || object([("type", text("null"))]);
     let mut update = Vec::new();

@@ -235,7 +235,10 @@ fn only_the_variant_of_a_value_changes() {
     let document = document_with(&union, &json!({ "Cat": variant("cat"), "Dog": variant("dog") }));
     let project =
         Project::new("union", &document, constant(200, json!({ "kind": "dog", "name": null })));
-    assert_eq!(project.round_trip().written.actions, 1);
+    let written = project.round_trip().written;
+    assert_eq!(written.repairs.len(), 1);
+    // Overlay 1.1 forbids an update that replaces a string with a list.
+    assert!(project.read(OUTPUT).contains("Dog.properties.name.type\""), "{written:?}");
 }
 
 #[test]

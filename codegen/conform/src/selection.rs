@@ -11,6 +11,7 @@ use counterpart_values::resources::{is_reading, item_paths, json_response, templ
 use crate::document::Document;
 use crate::hints::Hints;
 use crate::names::is_destructive_read;
+use crate::overlay::MovedOperation;
 
 /// The operations that a run may request, for [`Plan::select`](crate::http::Plan::select). The default
 /// has all.
@@ -131,6 +132,22 @@ impl Selection {
         }
         self.excluded.retain(|title| pairs.iter().all(|(_, read)| read != title));
         pairs
+    }
+
+    /// The same operations, in the document whose paths an overlay has corrected.
+    #[must_use]
+    pub fn after_moves(&self, moves: &[MovedOperation]) -> Self {
+        let new_title = |title: &str, moved: &MovedOperation| {
+            let (method, path) = title.split_once(' ')?;
+            let (old, new) = (moved.old.split_once(' ')?.1, moved.new.split_once(' ')?.1);
+            (path == old).then(|| format!("{method} {new}"))
+        };
+
+        let mut selection = self.clone();
+        for title in &self.excluded {
+            selection.excluded.extend(moves.iter().find_map(|moved| new_title(title, moved)));
+        }
+        selection
     }
 
     /// Returns true if a run may request the operation.

@@ -59,10 +59,13 @@ impl Repair<'_> {
         let interruption = begin(arguments, client, contract)?;
 
         let first = self.pass(subject, &overlay, &plans, &interruption)?;
-        // The responses at a corrected path haven't been seen yet.
+        // The responses at a corrected path haven't been seen yet. The other operations run again,
+        // since they supply its IDs, need them, or delete what it creates.
         let mut second = None;
         if !first.written.moved.is_empty() && !interruption.load(Ordering::Relaxed) {
-            let moved = self.moved_operations(&first.written)?;
+            let (document, hints) = self.load_repaired()?;
+            let selection = subject.selection.after_moves(&first.written.moved);
+            let moved = Subject { document, hints, selection };
             let overlay = Overlay::open(path, &moved.hints, &self.overlays())?;
             second = Some(self.pass(&moved, &overlay, &plans, &interruption)?);
         }
@@ -124,13 +127,6 @@ impl Repair<'_> {
             }
         }
         Ok(Pass { written: overlay.write()?, reports })
-    }
-
-    fn moved_operations(&self, written: &WrittenOverlay) -> Result<Subject, String> {
-        let (document, hints) = self.load_repaired()?;
-        let titles: Vec<String> = written.moved.iter().map(|moved| moved.new.clone()).collect();
-        let selection = Selection::new(&document, &hints, &titles, &[])?;
-        Ok(Subject { document, hints, selection })
     }
 
     fn load_repaired(&self) -> Result<(Document, Hints), String> {

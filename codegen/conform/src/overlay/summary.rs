@@ -1,7 +1,7 @@
 //! The report of a repair. It leaves out the findings that no overlay could fix, such as server
 //! errors and accepted invalid requests.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::WrittenOverlay;
 use crate::leftovers::Leftovers;
@@ -18,14 +18,24 @@ pub struct RepairSummary {
     unsuccessful: BTreeMap<String, Vec<String>>,
     /// A line for each operation and run, if it only succeeded in other runs.
     partly_unsuccessful: Vec<String>,
+    /// The titles in those two lists, without a trailing slash. `None` before the first overlay.
+    open: Option<BTreeSet<String>>,
 }
 
 impl RepairSummary {
     /// Adds an overlay, and the reports of the runs that it has recorded. The runs may only differ
     /// in their [values](crate::http::Options::values).
+    ///
+    /// A later call is for the same operations, after the overlay has corrected some paths. An
+    /// operation only has to succeed in one of the calls.
     pub fn add(&mut self, written: &WrittenOverlay, runs: &[Report]) {
         self.repairs.extend_from_slice(&written.repairs);
+        self.omissions.retain(|earlier| !written.omissions.contains(earlier));
         self.omissions.extend_from_slice(&written.omissions);
+        self.unsuccessful.clear();
+        self.partly_unsuccessful.clear();
+        let earlier = self.open.take();
+        let mut open = BTreeSet::new();
 
         let has_progress =
             !written.moved.is_empty() || runs.iter().any(|run| run.total_failure().is_none());
@@ -33,9 +43,12 @@ impl RepairSummary {
             self.add_remarks(run, run.total_failure().filter(|_| has_progress));
 
             for (title, advice) in run.unsuccessful() {
-                if written.moved.iter().any(|moved| moved.old == *title) {
+                let route = title.trim_end_matches('/');
+                if earlier.as_ref().is_some_and(|earlier| !earlier.contains(route)) {
                     continue;
                 }
+                open.insert(route.to_owned());
+
                 let has_failed =
                     |run: &Report| run.unsuccessful().iter().any(|one| one.0 == *title);
                 if !runs.iter().all(has_failed) {
@@ -45,6 +58,7 @@ impl RepairSummary {
                 }
             }
         }
+        self.open = Some(open);
     }
 
     /// One check for each part of the summary. None fails if everything was repaired.

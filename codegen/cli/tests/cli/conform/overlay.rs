@@ -217,6 +217,39 @@ fn a_corrected_path_is_checked_in_the_same_run() {
 }
 
 #[test]
+fn a_corrected_path_gets_its_id_from_a_list_and_keeps_what_is_skipped() {
+    const SHELF: &str = "openapi: 3.1.0
+info: { title: Shelf, version: 1.0.0 }
+paths:
+  /books:
+    get: { responses: { '200': { description: A., content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Book' } } } } } } }
+  /books/{id}/:
+    parameters: [{ name: id, in: path, required: true, schema: { type: integer } }]
+    get: { responses: { '200': { description: A., content: { application/json: { schema: { $ref: '#/components/schemas/Book' } } } } } }
+    options: { responses: { '204': { description: A. } } }
+components:
+  schemas:
+    Book: { type: object, required: [id], properties: { id: { type: integer }, title: { type: string } } }
+";
+    let root = package("write-overlay-moved-item");
+    fs::write(root.join("shelf.yaml"), SHELF).unwrap();
+    fs::write(root.join("observed.yaml"), "").unwrap();
+    let url = serve(|request| match request {
+        "GET /books" => (200, r#"[{"id":4711}]"#),
+        "GET /books/4711/" => (302, "/books/4711"),
+        "GET /books/4711" => (200, r#"{"id":4711,"title":{}}"#),
+        _ => (404, ""),
+    });
+
+    let flags = ["--timeout=120", "--time=600", "--write-overlay=observed.yaml"];
+    let start = ["conform", &url, "shelf.yaml", "--skip=OPTIONS /books/{id}/"];
+    let output = counterpart(&root, &[&start[..], &flags].concat());
+    let printed = text(&output);
+    assert!(output.status.success(), "{printed}");
+    assert!(printed.contains("GET /books/{id} responds with a value of type object"), "{printed}");
+}
+
+#[test]
 fn a_repair_fails_for_what_it_leaves_or_never_sees() {
     let root = backend("write-overlay-rest");
     let printed = repair(&root, &["files.yaml"], 1);

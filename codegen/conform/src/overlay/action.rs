@@ -16,6 +16,8 @@ pub(super) struct Actions {
     /// True if a property has become a union, or has gained a variant.
     pub(super) has_union: bool,
     pub(super) omissions: BTreeSet<String>,
+    /// A sentence for each difference that needs no repair.
+    pub(super) harmless: BTreeSet<String>,
     /// The schemas that an action has made the first variant of a union.
     moved: BTreeSet<Identity>,
 }

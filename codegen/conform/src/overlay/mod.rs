@@ -116,6 +116,8 @@ pub struct WrittenOverlay {
     /// A sentence for each difference that no action can express. It may contain any text of the
     /// document.
     pub omissions: Vec<String>,
+    /// A sentence for each difference that needs no action, since a client loses nothing.
+    pub harmless: Vec<String>,
     /// A line for each difference that the new actions repair.
     pub repairs: Vec<String>,
     /// The operations that were only redirected. It takes another run to check their responses.
@@ -204,6 +206,7 @@ impl Overlay {
         Ok(WrittenOverlay {
             actions: actions.list.len(),
             omissions: actions.omissions.into_iter().collect(),
+            harmless: actions.harmless.into_iter().collect(),
             repairs: actions.repairs,
             moved,
             has_union: actions.has_union,

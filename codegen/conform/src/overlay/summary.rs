@@ -11,7 +11,8 @@ use crate::report::{Check, Outcome, Report, check};
 #[derive(Debug, Default)]
 pub struct RepairSummary {
     repairs: Vec<String>,
-    omissions: Vec<String>,
+    omissions: BTreeSet<String>,
+    harmless: BTreeSet<String>,
     /// The checks about a whole run or the document, such as an interruption or changed data.
     remarks: Vec<Check>,
     /// The titles of the operations that succeeded in no run, by the advice for them.
@@ -30,8 +31,8 @@ impl RepairSummary {
     /// operation only has to succeed in one of the calls.
     pub fn add(&mut self, written: &WrittenOverlay, runs: &[Report]) {
         self.repairs.extend_from_slice(&written.repairs);
-        self.omissions.retain(|earlier| !written.omissions.contains(earlier));
-        self.omissions.extend_from_slice(&written.omissions);
+        self.omissions.extend(written.omissions.iter().cloned());
+        self.harmless.extend(written.harmless.iter().cloned());
         self.unsuccessful.clear();
         self.partly_unsuccessful.clear();
         let earlier = self.open.take();
@@ -71,7 +72,13 @@ impl RepairSummary {
         };
 
         let mut checks = Vec::from_iter(list("repaired", Outcome::Pass, "", &self.repairs));
-        checks.extend(list("not repaired", Outcome::Fail, "", &self.omissions));
+        for (id, outcome, sentences) in [
+            ("needs no repair", Outcome::Pass, &self.harmless),
+            ("not repaired", Outcome::Fail, &self.omissions),
+        ] {
+            let sentences: Vec<String> = sentences.iter().cloned().collect();
+            checks.extend(list(id, outcome, "", &sentences));
+        }
         checks.extend_from_slice(&self.remarks);
         let heading = "these only succeeded with another `--value` of the same name:";
         checks.extend(list("partly checked", Outcome::Warn, heading, &self.partly_unsuccessful));

@@ -93,8 +93,12 @@ pub(super) fn declare(repair: &Repair<'_, '_>, names: &BTreeSet<String>, actions
     let Repair { source, usage, schema, difference } = *repair;
     // A fetched object would carry them into requests, and the server may refuse those.
     if usage.in_requests.contains(&schema) {
-        let reason = "requests use it too, and a client keeps them in `additional`";
-        return repair.omit(reason, actions);
+        let place = source.place(schema);
+        actions.harmless.insert(format!(
+            "{difference}, which a client keeps in `additional` by default, since requests use \
+             `{place}` too"
+        ));
+        return;
     }
     let heirs = flatten(source, &children(source, schema), None);
     if names.len() > MAX_NAMES || heirs.iter().any(|heir| is_map(*heir)) {

@@ -382,8 +382,13 @@ fn requests_stay_as_they_are() {
         let shared = |schema: &str, body| answering(&document(version, schema, JSON), 200, body);
         assert_repaired(&shared(&text, wrong), "String(String)");
         assert_repaired(&shared(&with_property("$Stamp"), wrong), "pub struct ValueRequest");
-        assert_left(&shared("$User", r#"{"name":"a","new":1}"#), "requests use it too");
-        assert_left(&shared("$Pet", r#"{"kind":"Cat","new":1}"#), "requests use it too");
+        for (schema, body) in
+            [("$User", r#"{"name":"a","new":1}"#), ("$Pet", r#"{"kind":"Cat","new":1}"#)]
+        {
+            let written = shared(schema, body).run(&[], OUTPUT).written;
+            assert_eq!((written.actions, written.omissions.len()), (0, 0), "{written:?}");
+            assert!(written.harmless.concat().contains("keeps in `additional`"), "{written:?}");
+        }
     }
 
     let form = |schema: &str| answering(&document("3.0.3", schema, MULTIPART), 200, wrong);

@@ -3,7 +3,7 @@
 use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
     Content, Contract, ErrorKind, HeaderField, Kind, Media, Method, Operation, Presence, Problem,
-    Status,
+    Status, Types,
 };
 use counterpart_values::bodies::{Faults, WrongPart, check_json, check_problem};
 use counterpart_values::fault::{Fault, Rule};
@@ -75,7 +75,7 @@ pub fn check_response(
 ) -> Result<(), Mismatch> {
     let mut first = None;
     for candidate in candidates(contract, operation, response).map_err(|one| one.mismatch)? {
-        let mut mismatches = check_headers(&candidate, response)
+        let mut mismatches = check_headers(&contract.types, &candidate, response)
             .into_iter()
             .chain(check_body(validator, operation, &candidate, response));
         let Some(one) = mismatches.next() else { return Ok(()) };
@@ -120,8 +120,11 @@ pub(crate) fn compare<'c>(
             .headers
             .iter()
             .filter_map(|field| check_header_value(validator, field, response));
-        let mismatches =
-            check_headers(candidate, response).into_iter().chain(values).chain(body).collect();
+        let mismatches = check_headers(&contract.types, candidate, response)
+            .into_iter()
+            .chain(values)
+            .chain(body)
+            .collect();
         let problem = if let Body::Problem(problem) = candidate.body {
             Some(problem).filter(has_code)
         } else {
@@ -224,10 +227,15 @@ fn statuses(declared: &[Declared<'_>]) -> String {
     if names.is_empty() { "no responses".to_owned() } else { listed(&names) }
 }
 
-fn check_headers(declared: &Declared<'_>, response: &Response) -> Option<KeyedMismatch> {
+fn check_headers(
+    types: &Types,
+    declared: &Declared<'_>,
+    response: &Response,
+) -> Option<KeyedMismatch> {
     let status = response.status;
     let field = declared.headers.iter().find(|field| {
         field.presence == Presence::Required
+            && !field.is_null_if_missing(types)
             && response.header(&field.name.wire.to_lowercase()).is_none()
     })?;
 

@@ -144,6 +144,35 @@ fn parameters_get_faults_in_each_place() {
 }
 
 #[test]
+fn a_missing_value_is_no_fault_if_it_stands_for_null() {
+    for (ty, is_fault) in [("[string, 'null']", false), ("string", true)] {
+        let note = format!("{{ type: {ty} }}");
+        let paths = format!(
+            "paths:
+  /a:
+    post:
+      parameters: [{{ name: since, in: query, required: true, schema: {note} }}]
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {{ type: object, required: [note], properties: {{ note: {note}, more: {{ type: string }} }} }}
+      responses: {{ '204': {{ description: Done. }} }}"
+        );
+        let Recording { complaints, .. } = record(&paths, all(), accept);
+        for fault in ["`since` is missing", "missing required property `note`"] {
+            assert_eq!(complaints.contains(fault), is_fault, "{complaints}");
+        }
+
+        let headers = format!("{{ X-Note: {{ required: true, schema: {note} }} }}");
+        let responses = format!("{{ '204': {{ description: Done., headers: {headers} }} }}");
+        let paths = format!("paths: {{ /a: {{ get: {{ responses: {responses} }} }} }}");
+        let Recording { complaints, .. } = record(&paths, all(), accept);
+        assert_eq!(complaints.contains("missing the `X-Note` header"), is_fault, "{complaints}");
+    }
+}
+
+#[test]
 fn each_media_type_is_sent_with_faults() {
     let schema =
         "{ type: object, required: [count], properties: { count: { type: integer, maximum: 5 } } }";

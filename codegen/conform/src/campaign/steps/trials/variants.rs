@@ -80,7 +80,10 @@ impl<'c> Tester<'_, 'c> {
         for (index, input) in base.layout.inputs.iter().enumerate().skip(first) {
             if !self.session.builder.is_supplied(input) {
                 trials.extend(self.input_trials(base, index, input));
-            } else if input.is_required && input.is_in(Place::Header) {
+            } else if input.is_required
+                && input.is_in(Place::Header)
+                && !is_null_when_omitted(&self.session.known.contract.types, input)
+            {
                 let description = format!("{} is missing", input.subject(""));
                 let edit = Edit::RemoveHeader(input.name.to_owned());
                 let probe = edited(base, Purpose::Invalid, &description, vec![edit]);
@@ -164,9 +167,8 @@ impl<'c> Tester<'_, 'c> {
 
         // Many frameworks treat an empty text like a missing one, and an unknown property is just
         // another parameter.
-        let is_ambiguous = is_text
-            && (part.is_some_and(|part| *part == "")
-                || (input.is_parameter() && pointer.ends_with("/unknownProperty")));
+        let is_unknown = input.is_parameter() && pointer.ends_with("/unknownProperty");
+        let is_ambiguous = is_text && (part.is_some_and(|part| *part == "") || is_unknown);
         // A server may read an array in a repeated part as several items.
         let is_list_in_part = matches!(input.carrier, Carrier::Part(own) if own.takes_lists(validator.types()))
             && value.as_array().is_some_and(|items| items.iter().any(Value::is_array));
@@ -193,7 +195,8 @@ impl<'c> Tester<'_, 'c> {
                     Outcome::Fail
                 })
             }
-            _ if is_opaque => Expectation::Declared,
+            // A server may take an unknown property in a parameter for a misspelled filter.
+            _ if is_opaque || is_unknown => Expectation::Declared,
             (Ok(()), Intent::Promised | Intent::Structure) => Expectation::Accepted(Outcome::Fail),
             (Ok(()), Intent::Implied) => Expectation::Accepted(Outcome::Warn),
             (Ok(()), _) => Expectation::Declared,

@@ -190,6 +190,16 @@ fn a_cursor_that_has_to_be_switched_on_needs_a_rule_that_names_the_operation() {
 }
 
 #[test]
+fn a_success_code_is_an_integer_or_a_string() {
+    for (written, code) in [("1000", "1000"), ("'1000'", "1000"), ("-1", "-1")] {
+        let rule = format!("style = 'link', operation = 'listCats', success-code = {written}");
+        let folder = project("pages-success-code", &format!("pages = [{{ {rule} }}]"));
+        run(&folder, &["generate"], 0);
+        assert!(client_code(&folder).contains(&format!(".success_code(\"{code}\")")), "{written}");
+    }
+}
+
+#[test]
 fn a_count_of_pages_needs_more_than_a_minimum_of_zero() {
     let rule = "style = 'page-number', parameter = 'page_token', page-count = '/next_page'";
     let folder = project("pages-unsigned", &format!("pages = [{{ {rule} }}]"));
@@ -290,6 +300,7 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
         ("style = 'next-url', next-header = '/next'", "is not a valid header name"),
         ("style = 'next-url', next = '/a', next-header = 'a'", "both `next` and `next-header`"),
         ("style = 'link', except = 'listCat'", "did you mean `listCats`?"),
+        ("style = 'link', success-code = true", "expected an integer or a string"),
         ("style = 'link', size = 9", "unknown field `size`"),
         (
             "style = 'link', parameter = 'page' }, { style = 'offset', parameter = 'page'",

@@ -132,6 +132,56 @@ fn with_bodies_of_several_media_types(contract: &mut Contract, operation: &mut O
 }
 
 #[test]
+fn required_nulls_and_limits_of_parts_reach_the_runtime() {
+    let code = check(|contract, operation| {
+        let nullable = || Type::Nullable(Box::new(string()));
+        let part = |wire: &str, ty, presence| Part {
+            name: Name::new(wire, wire),
+            docs: described(""),
+            media_type: "text/plain".to_owned(),
+            content: Content::Text(ty),
+            json_kind: None,
+            repeated: false,
+            min_items: None,
+            max_items: None,
+            presence,
+            headers: Vec::new(),
+        };
+        let tags = part("tag", string(), Presence::Optional);
+        let parts = vec![
+            part("note", nullable(), Presence::Required),
+            Part { repeated: true, min_items: Some(2), max_items: Some(3), ..tags },
+        ];
+        let shape = Shape::Object(object(vec![required("owner", nullable())]));
+        let ty = Type::Named(define(contract, "Change", shape));
+        let style = ParameterStyle::Form { explode: true };
+        let fields =
+            vec![Field { wire: "owner".to_owned(), style, kind: Kind::Text, json_kind: None }];
+        let several = vec![
+            media("a/form", "Form", Content::Form { ty, fields, others: None }),
+            media("multipart/form-data", "Multipart", Content::Multipart(parts)),
+        ];
+        operation.body = Some(body(several, Some("MakeShapeBody")));
+        operation.parameters =
+            vec![parameter("since", Place::Query, Kind::Text, nullable(), Presence::Required)];
+
+        let mut done = response(204, "Done", Vec::new());
+        done.headers = vec![header("Next", nullable(), Kind::Text, Presence::Required)];
+        operation.responses = vec![done];
+    });
+
+    for expected in [
+        r#"query("since").nullable()"#,
+        r#"header("Next").nullable()"#,
+        r#"field("owner").nullable()"#,
+        r#"text("note", "text/plain").nullable()"#,
+        "repeated[2, 3]",
+    ] {
+        assert!(code.contains(expected), "{expected} in {code}");
+    }
+}
+
+#[test]
 fn xml_bodies() {
     insta::assert_snapshot!(check(pets::fill));
 }

@@ -141,6 +141,31 @@ fn a_document_does_not_differ_from_itself() {
 }
 
 #[test]
+fn the_quotes_of_events_matter_to_callers() {
+    let [text, json] = ["", "contentMediaType: application/json, contentSchema: { type: string }"]
+        .map(|keywords| {
+            format!(
+                "openapi: 3.2.0
+info: {{ title: Words, version: 1.0.0 }}
+paths:
+  /words:
+    get:
+      responses:
+        '200':
+          description: The words.
+          content:
+            text/event-stream:
+              itemSchema: {{ properties: {{ data: {{ type: string, {keywords} }} }} }}"
+            )
+        });
+
+    for report in [compare(&text, &json), compare(&json, &text)] {
+        let lines = report.changes.iter().map(line).collect::<Vec<_>>().join("\n");
+        assert!(lines.contains("[callers") && lines.contains("encoding of strings"), "{lines}");
+    }
+}
+
+#[test]
 fn limits_are_compared_with_all_their_digits() {
     let with_maximum = |maximum: &str| {
         cases::with_schema(&format!("{{ type: number, format: decimal, maximum: {maximum} }}"))

@@ -1,7 +1,8 @@
 //! Tells OpenAPI's objects from other data, such as credentials, by their keys.
 //!
 //! One known key isn't enough, since a service account's key file has a `type`. Most of the keys
-//! must be known.
+//! must be known. They also can't all be [generic](is_generic): a reference can point anywhere in a
+//! file, and most configuration files have an object such as `{ name: db }`.
 
 use super::Node;
 use super::edit::children;
@@ -30,8 +31,7 @@ const PARAMETER: &str =
 /// The keys of `info`, `contact`, `license`, tags, servers, `externalDocs`, `xml` and OAuth flows.
 const PROSE: &str = "title summary termsOfService contact license version name url email \
     identifier externalDocs parent kind variables default enum namespace prefix attribute wrapped \
-    nodeType implicit password clientCredentials authorizationCode authorizationUrl tokenUrl \
-    refreshUrl scopes";
+    nodeType authorizationUrl tokenUrl refreshUrl scopes";
 
 const CODE_SAMPLE: &str = "lang label source";
 
@@ -40,13 +40,17 @@ const NOTATION: &str = "notation problems outside faults order violations body-l
     audit event page operation reject defer pass-through discriminator type-base media-type \
     schema everywhere codes status title means members headers retry effect";
 
+/// The types of schemas, and of the security schemes that need no other key.
+const TYPES: &str = "string number integer boolean array object null file basic mutualTLS";
+
 /// Returns true if a value looks like what OpenAPI expects at a place.
 pub(super) fn is_definition(node: Node<'_>, place: Place) -> bool {
     match place {
         _ if node.is_array() => mostly(node, |item| is_definition(item, place.item())),
         Place::Root => has_keys(node, &[ROOT]),
         Place::Components => has_keys(node, &[COMPONENTS]),
-        Place::Prose => has_keys(node, &[PROSE]),
+        // OAuth's `flows` is a map.
+        Place::Prose => has_keys(node, &[PROSE]) || is_map_of(node, is_flow),
         Place::Data => has_keys(node, &[CODE_SAMPLE]),
         Place::All(kind) => is_map_of(node, |entry| is_definition(entry, Place::One(kind))),
         Place::One(Kind::Callback) => is_definition(node, Place::All(Kind::PathItem)),
@@ -57,6 +61,18 @@ pub(super) fn is_definition(node: Node<'_>, place: Place) -> bool {
 /// Returns true for a part of our own extension, or a map of such parts.
 pub(super) fn is_notation(node: Node<'_>) -> bool {
     has_keys(node, &[NOTATION]) || is_map_of(node, |entry| has_keys(entry, &[NOTATION]))
+}
+
+/// Returns true for a contact, tag or server without any other keys, or a list of them. Such an
+/// object may only have generic keys, so it only counts if it's all that a file contains.
+pub(super) fn is_only_prose(root: Node<'_>) -> bool {
+    let mut entries = root.items().chain([root]).flat_map(Node::members).peekable();
+    entries.peek().is_some()
+        && entries.all(|entry| entry.name.starts_with("x-") || is_listed(entry.name, &[PROSE]))
+}
+
+fn is_flow(node: Node<'_>) -> bool {
+    node.get("scopes").is_some_and(Node::is_object) && has_keys(node, &[PROSE])
 }
 
 fn keys(kind: Kind) -> &'static [&'static str] {
@@ -87,10 +103,29 @@ fn keys(kind: Kind) -> &'static [&'static str] {
     }
 }
 
-/// Each list separates its keys with spaces.
 fn has_keys(node: Node<'_>, lists: &[&str]) -> bool {
-    let known = || lists.iter().flat_map(|list| list.split(' ')).chain(["$ref", "description"]);
-    mostly(node, |value| known().any(|key| value.key() == Some(key)))
+    let is_known = |value: Node<'_>| value.key().is_some_and(|key| is_listed(key, lists));
+    mostly(node, is_known) && children(node).any(|value| is_known(value) && !is_generic(value))
+}
+
+/// Each list separates its keys with spaces.
+fn is_listed(key: &str, lists: &[&str]) -> bool {
+    let mut listed = lists.iter().flat_map(|list| list.split(' '));
+    matches!(key, "$ref" | "description") || listed.any(|known| known == key)
+}
+
+/// Returns true for an entry that is as usual in a configuration file as in OpenAPI.
+fn is_generic(value: Node<'_>) -> bool {
+    match value.key().unwrap_or_default() {
+        "$schema" | "default" | "email" | "format" | "id" | "kind" | "name" | "namespace"
+        | "source" | "url" | "version" => true,
+        "security" | "servers" | "tags" => !value.is_array(),
+        "parameters" => !is_definition(value, Place::All(Kind::Parameter)),
+        "type" => value
+            .as_str()
+            .is_some_and(|name| !TYPES.split(' ').any(|known| known.eq_ignore_ascii_case(name))),
+        _ => false,
+    }
 }
 
 fn is_map_of(node: Node<'_>, is_entry: impl Fn(Node<'_>) -> bool) -> bool {

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Span, codes};
 
-use super::definition::{is_definition, is_notation};
+use super::definition::{is_definition, is_notation, is_only_prose};
 use super::descriptions::is_markdown;
 use super::edit::children;
 use super::place::{Kind, Place};
@@ -176,7 +176,10 @@ impl<'w> Search<'w> {
             (Place::One(kind), Some(container)) => is_definition(container, Place::All(kind)),
             _ => false,
         };
-        node.is_some_and(|node| is_definition(node, place) || self.is_security(node))
+        // These shapes are too common to vouch for anything else in a file.
+        let is_plain = || self.is_security(root) || place == Place::Prose && is_only_prose(root);
+        node.is_some_and(|node| is_definition(node, place))
+            || node == Some(root) && is_plain()
             || is_trivial
             || has_neighbors
             || place != Place::Data && is_definition(root, Place::Root)

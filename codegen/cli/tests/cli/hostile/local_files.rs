@@ -109,6 +109,35 @@ fn no_kind_of_reference_takes_a_private_file() {
 }
 
 #[test]
+fn a_generic_object_in_a_configuration_file_is_no_definition() {
+    let tag = "tags: [{ $ref: 'config.yaml#/a' }]";
+    let schema = "components: { schemas: { A: { $ref: 'config.yaml#/a' } } }";
+    let parameter = "webhooks: { a: { post: { parameters: [{ $ref: 'config.yaml#/a' }] } } }";
+    let whole = "servers: [{ $ref: config.yaml }]";
+    let security = "security: [{ $ref: 'config.yaml#/a' }]
+components: { securitySchemes: { ports: { type: http, scheme: basic } } }";
+    for (config, rest) in [
+        ("{ a: { name: db }, token: SECRET }", tag),
+        ("{ a: { name: db }, token: SECRET }", parameter),
+        ("a: { url: SECRET }", tag),
+        ("a: { default: SECRET }", schema),
+        ("{ a: { type: postgres }, token: SECRET }", schema),
+        ("{ a: { ports: [80] }, token: SECRET }", security),
+        ("{ name: ada, url: db.example, password: SECRET }", whole),
+        ("parameters: { token: SECRET }", whole),
+        ("servers: { db: { token: SECRET } }", whole),
+    ] {
+        let root = folder("local-files-generic");
+        write_if_changed(&root.join("config.yaml"), &config.replace("SECRET", SECRET));
+        write_document(&root.join("openapi.yaml"), "", rest);
+
+        let output = text(&counterpart(&root, &["publish", "openapi.yaml"]));
+        assert!(output.contains("CP0046") && !output.contains(SECRET), "{config}: {output}");
+        assert!(!has_secret(&root.join("published")), "{config}");
+    }
+}
+
+#[test]
 fn overlays_and_swagger_follow_the_same_rule() {
     let root = repository("overlay");
     let swagger = "swagger: '2.0'\ninfo: { title: A, version: 1.0.0 }\npaths: {}";

@@ -151,9 +151,10 @@ fn token_field<'a>(message: &'a Message, name: &str) -> Option<&'a Field> {
 }
 
 fn is_skip(field: &Field) -> bool {
-    let is_integer = matches!(
-        field.kind,
-        FieldKind::Scalar(Scalar::Int32 | Scalar::Int64 | Scalar::Uint32 | Scalar::Uint64)
+    let FieldKind::Scalar(scalar) = field.kind else { return false };
+    let is_integer = !matches!(
+        scalar,
+        Scalar::Double | Scalar::Float | Scalar::Bool | Scalar::String | Scalar::Bytes
     );
     field.name.rust == "skip" && is_integer && field.oneof.is_none() && !is_collection(field)
 }

@@ -1,6 +1,5 @@
 //! Functions for starting and stopping the programs of a system.
 
-use std::fs;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::path::Path;

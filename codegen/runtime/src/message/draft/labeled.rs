@@ -1,8 +1,9 @@
-//! Makes a JSON, XML or form body agree with the `charset` that its contract declares.
+//! Makes a body agree with the `charset` that its contract declares.
 //!
-//! These bodies are written in UTF-8. JSON and XML have escapes, which read the same in every
+//! Bodies are written in UTF-8. JSON and XML have escapes, which read the same in every
 //! charset that extends ASCII. Forms have none, so they're transcoded.
 
+use crate::message::media::parameter;
 use crate::message::percent::{self, Plus};
 use crate::message::{Format, charset};
 use encoding_rs::{Encoding, WINDOWS_1252};
@@ -35,6 +36,25 @@ pub(super) fn fit(
         Some(fitted) => (fitted, media_type.into()),
         None => (body, media_type.replace(label, "utf-8").into()),
     }
+}
+
+/// Returns the media type for a text body.
+///
+/// Without a `charset`, many recipients assume ISO-8859-1. ASCII is the same in UTF-8, and some
+/// servers accept only the media type of their contract, to the letter.
+pub(super) fn of_text(text: &str, media_type: &'static str) -> Cow<'static, str> {
+    if text.is_ascii() {
+        return media_type.into();
+    }
+    match parameter(media_type, "charset") {
+        None => format!("{media_type}; charset=utf-8").into(),
+        Some(label) if names_ascii(label) => media_type.replace(label, "utf-8").into(),
+        Some(_) => media_type.into(),
+    }
+}
+
+fn names_ascii(label: &str) -> bool {
+    label.to_ascii_lowercase().contains("ascii")
 }
 
 /// Transcodes the escapes of a form.
@@ -94,7 +114,7 @@ fn encode(text: &str, label: &str) -> Option<Vec<u8>> {
         Encoding::for_label(label.as_bytes()).filter(|encoding| encoding.is_ascii_compatible())?;
     // The library treats ASCII and ISO-8859-1 as Windows-1252, which has more characters.
     let is_subset = encoding == WINDOWS_1252 && !label.contains("1252");
-    let last = if label.to_ascii_lowercase().contains("ascii") { '\u{7f}' } else { '\u{ff}' };
+    let last = if names_ascii(label) { '\u{7f}' } else { '\u{ff}' };
     if is_subset && text.chars().any(|character| character > last) {
         return None;
     }
@@ -111,6 +131,17 @@ mod tests {
     fn sent(format: Format, charset: &str, body: &str) -> (String, String) {
         let (body, media_type) = fit(body.into(), format, format!("a/b; charset={charset}").leak());
         (String::from_utf8(body).unwrap(), media_type.replace("a/b; charset=", ""))
+    }
+
+    #[test]
+    fn text_beyond_ascii_is_never_labeled_as_ascii() {
+        for (text, documented, expected) in [
+            ("a", "a/b; charset=US-ASCII", "a/b; charset=US-ASCII"),
+            ("ö", "a/b; charset=US-ASCII", "a/b; charset=utf-8"),
+            ("ö", "a/b; charset=latin1", "a/b; charset=latin1"),
+        ] {
+            assert_eq!(of_text(text, documented), expected);
+        }
     }
 
     #[test]

@@ -193,21 +193,13 @@ impl Draft {
             self.faults.push("the body is `null`, which text cannot represent".to_owned());
         }
         let text = text.unwrap_or_default();
-        let media_type = Media::new(media_type, Format::text()).written();
-        // Without the parameter, many recipients assume ISO-8859-1. ASCII is the same in both, and
-        // some servers accept only the media type of their contract, to the letter.
-        let needs_charset = !text.is_ascii() && parameter(media_type, "charset").is_none();
-        let bytes = charset::encode(text, media_type).unwrap_or_else(|| {
+        let media_type = labeled::of_text(&text, Media::new(media_type, Format::text()).written());
+        let bytes = charset::encode(text, &media_type).unwrap_or_else(|| {
             self.faults.push(format!(
                 "the body contains a character that `{media_type}` cannot represent"
             ));
             Vec::new()
         });
-        let media_type = if needs_charset {
-            Cow::Owned(format!("{media_type}; charset=utf-8"))
-        } else {
-            Cow::Borrowed(media_type)
-        };
         self.set(media_type, Payload::Whole(bytes.into()));
     }
 

@@ -243,7 +243,9 @@ impl Unlisted<'_> {
         let body = self.body.trim_ascii();
         let fits = match only_body(candidate)?.format {
             Format::Json | Format::Empty => false,
-            Format::Bytes => !(may_be_json_error(self.head, candidate) && is_json_object(body)),
+            Format::Bytes | Format::Text(_) => {
+                !(may_be_json_error(self.head, candidate) && is_json_object(body))
+            }
             Format::Form(_) => body.contains(&b'=') && body.iter().all(|byte| is_in_forms(*byte)),
             Format::Events { .. } => ["data:", "event:", "id:", "retry:", ":"]
                 .iter()
@@ -324,7 +326,8 @@ fn may_be_web_page(head: &Head) -> bool {
 fn may_be_json_error(head: &Head, candidate: Candidate) -> bool {
     let excludes_json = |media: &Media| {
         let documented = essence(media.media_type);
-        matches!(media.format, Format::Bytes)
+        // Most other text may be JSON, but an export is a file whose schema is a string.
+        (matches!(media.format, Format::Bytes) || documented.eq_ignore_ascii_case("text/csv"))
             && !is_json(documented)
             && !documented.contains('*')
             && !documented.eq_ignore_ascii_case("application/octet-stream")

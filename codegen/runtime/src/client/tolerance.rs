@@ -58,7 +58,7 @@ pub enum Tolerance {
     /// | a web page without `Content-Disposition`, like a proxy's login page | `Undocumented` |
     /// | `application/problem+json` or `application/problem+xml` | `Undocumented` |
     /// | a file or JSON Lines labeled `text/html`, without `Content-Disposition` | buffered first |
-    /// | a JSON object for a file such as a PDF, without `Content-Disposition` | `Undocumented` |
+    /// | a JSON object for a file, such as CSV, without `Content-Disposition` | `Undocumented` |
     /// | a body and media type that fit the `default` error | that error |
     /// | a form or event stream that doesn't look like one | `Undocumented` |
     /// | an event stream with a different media type | delivered only once it has ended |

@@ -153,8 +153,14 @@ async fn a_json_object_is_only_a_file_if_the_contract_or_a_disposition_allows_it
             200 Ok(Body) = bytes("image/*"),
         }
     }
+    responses! {
+        pub enum Export {
+            200 Ok(String) = text("text/csv") => string,
+        }
+    }
 
     let mut reply = Reply::labelled("application/json; charset=utf-8", br#"{"message":"a"}"#);
+    assert_eq!(reply.shown::<Export>().await, ["undocumented"; 2]);
     assert_eq!(reply.shown::<Report>().await, ["undocumented"; 2]);
     for [_, tolerant] in [reply.shown::<AnyFile>().await, reply.shown::<Image>().await] {
         assert!(tolerant.starts_with("Ok("), "{tolerant}");

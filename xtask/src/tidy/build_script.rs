@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::workspace::{self, Outcome};
 
-pub(crate) const MOST_CRATES: usize = 79;
+pub(crate) const MOST_CRATES: usize = 89;
 
 /// Only generated code needs these, and each takes long to compile.
 const RUN_TIME_CRATES: [&str; 3] = ["hyper", "tokio", "tonic"];

@@ -65,8 +65,8 @@ pub enum Tolerance {
     /// | `application/json; version=3`, if the status only lists other versions | `Undocumented` |
     ///
     /// To rule out a web page or a JSON object, a file with such a label is buffered, so
-    /// `with_body_limit` applies. A media range and `application/octet-stream` accept JSON. An event
-    /// stream with a different media type must end within the timeout.
+    /// `with_body_limit` applies. A media range and `application/octet-stream` accept JSON. An
+    /// event stream with a different media type must end within the timeout.
     #[doc(alias = "Lenient")]
     Tolerant,
 }

@@ -30,9 +30,9 @@ pub(super) struct SelectedPath(pub(super) &'static str);
 /// Receives webhooks at any path, and dispatches them to the service built from a generated
 /// `webhooks::receiver::Router`.
 ///
-/// Once you've [chosen whether it verifies signatures](NeedsSignatureCheck), this is a tower service
-/// that you can mount with `axum::Router::route_service`. You can also convert it into a router that
-/// serves it at every path.
+/// Once you've [chosen whether it verifies signatures](NeedsSignatureCheck), this is a tower
+/// service that you can mount with `axum::Router::route_service`. You can also convert it into a
+/// router that serves it at every path.
 ///
 /// ```
 /// # use counterpart::server::{NeedsSignatureCheck, Service};

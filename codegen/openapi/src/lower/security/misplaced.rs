@@ -67,8 +67,14 @@ fn find<'a>(lowering: &Lowering<'a>, schemes: Node<'a>) -> Vec<Node<'a>> {
 }
 
 /// Returns true for a list in which an object names a declared scheme, or for one such object.
+/// Under a `security` key, the bare name of a scheme counts too.
 fn has_requirement(value: Node<'_>, schemes: Node<'_>) -> bool {
-    let listed = value.items().flat_map(Node::members);
-    let bare = value.members().filter(|entry| entry.value.is_array());
-    listed.chain(bare).any(|entry| schemes.get(entry.name).is_some())
+    // An operation isn't a requirement, even if a scheme is called `security` or `tags`.
+    let has_only_scopes = value.members().all(|entry| entry.value.is_array());
+    let bare = value.members().filter(|_| has_only_scopes);
+    let keys = value.items().flat_map(Node::members).chain(bare).map(|entry| entry.name);
+
+    let is_security = value.key() == Some("security");
+    let names = value.items().chain([value]).filter(|_| is_security).filter_map(Node::as_str);
+    keys.chain(names).any(|name| schemes.get(name).is_some())
 }

@@ -126,6 +126,8 @@ impl Config {
         build.settings.pages.generated.operations.clone_from(&self.operation.0);
         // The rest of tolerance would hide the document's mistakes and changes.
         build.settings.reconciles_properties = self.is_tolerant_client();
+        // An overlay that misses has to fail here too, since it would fail `generate`.
+        build.settings.has_sdk_overlays = self.sdk;
         // Progenitor-style clients have no pagers.
         if self.has_own_client() { build.suggest_pages() } else { build }
     }

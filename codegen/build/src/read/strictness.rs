@@ -17,15 +17,14 @@ pub(super) fn raise_errors(
     let is_current = subject == Subject::Current;
     let has_server =
         settings.sides != Sides::Client && !settings.only_types && !settings.is_for_progenitor();
+    let is_owner = has_server || settings.is_sdk || settings.has_sdk_overlays;
 
     diagnostics.amend(|found| {
         let is_accepted =
             || settings.accepted.iter().any(|id| id.eq_ignore_ascii_case(found.code.id));
         let is_error = match found.error_for? {
             ErrorFor::Servers => is_current && has_server,
-            ErrorFor::OwnersUnlessAccepted => {
-                is_current && (has_server || settings.is_sdk) && !is_accepted()
-            }
+            ErrorFor::OwnersUnlessAccepted => is_current && is_owner && !is_accepted(),
             ErrorFor::Everyone => is_current || subject == Subject::Tool,
         };
         is_error.then(|| Diagnostic { severity: Severity::Error, ..found.clone() })

@@ -76,6 +76,8 @@ pub(crate) struct Settings {
     /// Values of `[package]` in TOML, by key.
     pub(crate) package: BTreeMap<String, String>,
     pub(crate) is_sdk: bool,
+    /// Judges the overlays like those of an SDK, without generating one.
+    pub(crate) has_sdk_overlays: bool,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,

@@ -46,6 +46,7 @@ fn a_slip_in_security_stops_a_server_but_not_a_client() {
         ("", "delete: { security: [{ token: admin }], DONE }", "CP1581"),
         ("", "delete: { security: [{ token: null }], DONE }", "CP1581"),
         ("", "security: [{ token: [] }], delete: { DONE }", "CP1503"),
+        ("", "security: [token], delete: { DONE }", "CP1503"),
         ("", "delete: { securty: [{ token: [] }], DONE }", "CP1503"),
         ("", "delete: { Security: { token: [] }, DONE }", "CP1503"),
         ("auth: [{ token: [] }]", "delete: { DONE }", "CP1503"),
@@ -76,7 +77,9 @@ fn a_slip_in_security_stops_a_server_but_not_a_client() {
 #[test]
 fn deliberate_choices_about_security_are_no_slips() {
     let head =
-        "openapi: 3.1.0\ncomponents: { securitySchemes: { name: { type: http, scheme: basic } } }";
+        "openapi: 3.1.0
+components:
+  securitySchemes: { name: { type: http, scheme: basic }, security: { type: http, scheme: bearer } }";
     let header = |required| {
         format!("parameters: [{{ name: Authorization, in: header, required: {required} }}]")
     };
@@ -86,6 +89,7 @@ fn deliberate_choices_about_security_are_no_slips() {
         ("", header(false)),
         ("tags: [{ name: jars }]", "x-security: [{ name: [] }]".to_owned()),
         ("", "auth: [{ other: [] }]".to_owned()),
+        ("", "security: [{ security: [] }]".to_owned()),
     ] {
         let paths = format!("paths: {{ /jars: {{ delete: {{ {operation}, DONE }} }} }}");
         run(&project("choices", &format!("{head}\n{top}\n{paths}")), SERVER, 0);
@@ -125,6 +129,8 @@ fn an_overlay_that_misses_stops_servers_and_sdks_unless_it_is_accepted() {
             let command = format!("generate --output {directory}");
             write_if_changed(&file, &options);
             assert!(run(&root, &command, 1).contains(&format!("error[{code}]")), "{target}");
+            let checked = run(&root.join(directory), "check", 1);
+            assert!(checked.contains(&format!("error[{code}]")), "{target}: {checked}");
             write_if_changed(&file, &format!("{options}\naccept = '{code}'"));
             run(&root, &command, 0);
         }

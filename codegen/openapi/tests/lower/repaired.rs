@@ -76,6 +76,7 @@ paths:
         3XX: { description: There., headers: { location: { required: true } }, content: { text/csv: {} } }
   /json: { get: { responses: { '302': { description: There., content: { application/json: {} } } } } }
   /page: { get: { responses: { '303': { description: There., content: { text/html: {} } } } } }
+  /formats: { get: { responses: { '302': { description: There., content: { application/json: {}, text/csv: {} } } } } }
 ",
     );
 }

@@ -18,6 +18,8 @@ pub(super) fn replace_file(response: &mut Response, written: Node<'_>) {
         return;
     }
 
+    // JSON next to a file is another format of the target. Expecting it would fail each call whose
+    // redirect has no body.
     (response.media, response.choice) = (Vec::new(), None);
     if !response.headers.iter().any(|header| header.name.rust == "location") {
         response.headers.push(HeaderField {

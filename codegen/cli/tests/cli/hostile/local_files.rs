@@ -27,12 +27,14 @@ fn repository(name: &str) -> PathBuf {
         ("prod.env", format!("TOKEN={SECRET}\nbroken: [\n")),
         ("secrets.json", format!(r#"{{ "value": "{SECRET}" }}"#)),
         ("account.json", account),
+        ("commented.json", format!("{{ \"key\": \"{SECRET}\" // A comment.\n}}")),
         ("notes.md", SECRET.to_owned()),
     ] {
         write_if_changed(&root.join(file), &text);
     }
     std::fs::write(root.join("latin.txt"), [SECRET.as_bytes(), b"\xE9"].concat()).unwrap();
     symlink(".env", root.join("intro.md")).unwrap();
+    symlink("commented.json", root.join("about.md")).unwrap();
     symlink("prod.env", root.join("linked.yaml")).unwrap();
     symlink("prod.env", root.join("linked.proto")).unwrap();
     git(&root, "init --quiet");
@@ -61,9 +63,15 @@ fn has_secret(directory: &Path) -> bool {
 fn no_spelling_of_a_description_takes_a_private_file() {
     let root = repository("spellings");
     let absolute = root.join(".env").display().to_string();
-    for reference in
-        ["%2eenv", "prod.env", "secrets.json#/value", ".env/a.md/..", "intro.md", &absolute]
-    {
+    for reference in [
+        "%2eenv",
+        "prod.env",
+        "secrets.json#/value",
+        ".env/a.md/..",
+        "intro.md",
+        "about.md",
+        &absolute,
+    ] {
         describe_with(&root, reference);
         let output = run(&root, GENERATE, 0);
         assert!(output.contains("CP0046") && !output.contains(SECRET), "{reference}: {output}");

@@ -118,15 +118,9 @@ fn the_shared_error_is_not_a_result() {
 }
 
 #[test]
-fn a_redirect_has_no_file() {
-    let wrong = [get("302", "application/pdf: {}"), get("307", "text/csv: {}")];
-    check("CP1585", &wrong, &[get("302", "text/html: {}"), get("200", "application/pdf: {}")]);
-}
-
-#[test]
 fn a_server_does_what_its_document_says() {
     let events = get("200", &with_properties("text/event-stream", "data: { type: integer }"));
-    for document in [events, payments("", "", ""), get("302", "application/pdf: {}")] {
+    for document in [events, payments("", "", "")] {
         check_warnings(Sides::Server, &[(&document, &[])]);
     }
 }

@@ -29,7 +29,7 @@ pub struct Diff {
     /// The comparison result, or `None` if either version has errors.
     pub verdict: Option<Verdict>,
     /// Overlay actions that match nothing in either version, or that may miss some of their
-    /// targets. The new version's references to hidden files are here too, as they have no effect.
+    /// targets. The new version's references to refused files are here too, as they have no effect.
     pub unused_actions: Diagnostics,
 }
 

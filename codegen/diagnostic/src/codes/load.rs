@@ -277,8 +277,8 @@ crate::code::codes! {
     /// { target: $.info, update: { description: All about pets. } }
     /// ```
     ///
-    /// For servers and SDKs, this is an error unless `accept` lists the code. It's only a warning if
-    /// the names exist, and a wildcard or filter after them matches nothing.
+    /// For servers and SDKs, this is an error unless `accept` lists the code. It's only a warning
+    /// if the names exist, and a wildcard or filter after them matches nothing.
     OVERLAY_TARGET = "CP0041" "overlay target matches nothing";
     /// A JSONPath filter compares a query that can select several values, which RFC 9535 doesn't
     /// allow:

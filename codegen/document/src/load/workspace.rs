@@ -166,8 +166,8 @@ impl Workspace {
         let members = membership::members(self, files, diagnostics);
         for file in self.files.iter_mut().filter(|file| !members.contains(&file.source)) {
             file.is_member = false;
-            // A syntax error in JSON or YAML is still worth reporting. Both names count, since a link
-            // that's named like Markdown would become a description.
+            // A syntax error in JSON or YAML is still worth reporting. Both names count, since a
+            // link that's named like Markdown would become a description.
             let is_reported =
                 is_json_or_yaml(&file.path) && is_json_or_yaml(&files.real_path(&file.path));
             if file.document.take().is_some() || !is_reported {

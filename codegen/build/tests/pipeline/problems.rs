@@ -99,6 +99,21 @@ fn codes_with_the_same_end_take_as_many_segments_as_they_need() {
 }
 
 #[test]
+fn a_longer_name_for_one_code_leaves_the_numbers_of_the_others() {
+    let codes = "/a/not_found, /a/NOT_FOUND, /b/not_found";
+    let problems = with_codes("mixed-numbers", &[(409, codes)], None).contract.unwrap().problems;
+    let name = |code: &str| problems.iter().find(|one| one.code == code).unwrap().rust.as_str();
+    let names: Vec<&str> = codes.split(", ").map(name).collect();
+    assert_eq!(names, ["NotFound", "NotFound2", "BNotFound"]);
+}
+
+#[test]
+fn a_problem_has_no_write_only_field() {
+    let text = problem("write-only", PROBLEM, ("password", "{ type: string, writeOnly: true }"));
+    assert!(text.contains("pub struct") && !text.contains("password"), "{text}");
+}
+
+#[test]
 fn a_number_in_a_name_causes_a_warning_until_it_is_published() {
     let two = "not_found, NOT_FOUND";
     assert_eq!(numbered(&[(409, two)], None), ["NotFound2"]);

@@ -1,7 +1,9 @@
 //! The properties in the body of a problem, and the source of each value.
 
 use super::super::schema::Schemas;
-use counterpart_model::{Literal, Member, MemberSource, Object, ProblemMember, Shape, Type};
+use counterpart_model::{
+    Literal, Member, MemberSource, Object, OneWay, ProblemMember, Shape, Type,
+};
 
 /// Values that are known without the schema.
 #[derive(Debug, Clone, Copy)]
@@ -23,7 +25,8 @@ pub(super) struct Facts<'f> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct OtherStatus;
 
-/// The properties in the given order, followed by those that it does not contain.
+/// The properties in the given order, followed by those that it does not contain. Like any
+/// response, a problem has no `writeOnly` properties.
 pub(super) fn members(
     object: &Object,
     order: &[&str],
@@ -35,6 +38,9 @@ pub(super) fn members(
         members.push(member(&pin.wire, pinned(&pin.wire, &pin.value, facts)?));
     }
     for field in &object.members {
+        if matches!(field.one_way, Some(OneWay::WriteOnly { .. })) && !schemas.is_literal() {
+            continue;
+        }
         let wire = field.name.wire.as_str();
         members.push(member(wire, source(field, facts, schemas)?));
     }

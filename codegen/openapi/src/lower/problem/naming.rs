@@ -17,31 +17,45 @@ const SEPARATORS: [char; 3] = ['/', '#', ':'];
 pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize, options: &Options) {
     let (first, second) = problems.split_at(of_webhooks.min(problems.len()));
     let mut scope = Scope::avoiding(&PROBLEMS);
-    let names = [first, second].map(|part| assign(&mut scope, part, options)).concat();
-    for (problem, rust) in problems.iter_mut().zip(names) {
-        problem.rust = rust;
+    // Numbers are assigned even where a longer name replaces them. Code that uses a short or
+    // numbered name then stops compiling, rather than meaning another problem.
+    let mut names = [first, second].map(|part| short_names(&mut scope, part));
+    if !options.is_literal() {
+        for (part, names) in [first, second].into_iter().zip(&mut names) {
+            lengthen(&mut scope, part, names);
+        }
+    }
+
+    for (problem, name) in problems.iter_mut().zip(names.into_iter().flatten()) {
+        problem.rust = name.rust;
         fields(problem);
     }
 }
 
-fn assign(scope: &mut Scope, problems: &[Problem], options: &Options) -> Vec<String> {
-    let claims: Vec<Claim> = problems.iter().map(short_claim).collect();
-    let mut names = scope.assign_spellings(&claims);
-    if options.has_former_conventions {
-        return scope.number(&claims, names);
-    }
+struct ProblemName {
+    rust: String,
+    /// True if neither the code's last segment nor the status is unique.
+    is_ambiguous: bool,
+}
 
-    let clashing = problems.iter().zip(&mut names).filter(|(_, name)| name.is_none());
-    let (clashing, slots): (Vec<&Problem>, Vec<_>) = clashing.unzip();
-    let longer: Vec<Claim> = clashing.iter().map(|problem| long_claim(problem)).collect();
-    for ((problem, slot), name) in clashing.iter().zip(slots).zip(scope.assign_spellings(&longer)) {
-        if name.is_some() {
-            // Code that uses the short name must stop compiling, rather than mean another problem.
-            scope.take(short_name(&problem.code));
+/// Names problems by the last segment of their codes, with a number if necessary.
+fn short_names(scope: &mut Scope, problems: &[Problem]) -> Vec<ProblemName> {
+    let claims: Vec<Claim> = problems.iter().map(short_claim).collect();
+    let unique = scope.assign_spellings(&claims);
+    let names = scope.number(&claims, unique.clone()).into_iter().zip(unique);
+    names.map(|(rust, unique)| ProblemName { rust, is_ambiguous: unique.is_none() }).collect()
+}
+
+/// Replaces the ambiguous names that more segments can tell apart.
+fn lengthen(scope: &mut Scope, problems: &[Problem], names: &mut [ProblemName]) {
+    let ambiguous = problems.iter().zip(names).filter(|(_, name)| name.is_ambiguous);
+    let (claims, names): (Vec<Claim>, Vec<&mut ProblemName>) =
+        ambiguous.map(|(problem, name)| (long_claim(problem), name)).unzip();
+    for (name, longer) in names.into_iter().zip(scope.assign_spellings(&claims)) {
+        if let Some(longer) = longer {
+            name.rust = longer;
         }
-        *slot = name;
     }
-    scope.number(&claims, names)
 }
 
 fn short_claim(problem: &Problem) -> Claim {

@@ -230,3 +230,25 @@ fn shared_types_are_read_with_the_words_of_the_contract() {
     run(&api, "generate", 0);
     assert!(read(&api, "src/types.rs").contains("::common::types::JarIds"));
 }
+
+#[test]
+fn a_read_only_discriminator_that_only_the_contract_knows_is_explained() {
+    let variants = "[{ $ref: 'common.yaml#/Cat' }, { $ref: 'common.yaml#/Dog' }]";
+    let pet = format!("Pet: {{ oneOf: {variants}, discriminator: {{ propertyName: kind }} }}");
+    let api = project("shared-discriminator", &pet, SHARING);
+    let read_only = "{ type: string, readOnly: true }";
+    let cat =
+        format!("Cat: {{ type: object, properties: {{ id: {read_only}, kind: {read_only} }} }}");
+    write_if_changed(&api.join("../common.yaml"), &format!("{cat}\nDog: {{ type: object }}"));
+
+    let body =
+        "{ content: { application/json: { schema: { $ref: '#/components/schemas/Pet' } } } }";
+    let put =
+        format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
+    let paths = format!("paths: {{ /: {{ put: {put} }} }}");
+    let document = read(&api, "../openapi.yaml").replace("paths: {}", &paths);
+    write_if_changed(&api.join("../openapi.yaml"), &document);
+
+    let printed = run(&api, "generate", 2);
+    assert!(printed.contains("`kind` is a union's discriminator in only one"), "{printed}");
+}

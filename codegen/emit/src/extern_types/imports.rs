@@ -56,7 +56,7 @@ pub fn shared_types(
                     "this contract needs another type for `{}` than `{}` has{}",
                     other.name.rust,
                     one.module,
-                    cause(&own.shape, &other.shape)
+                    cause(own, other)
                 ));
             } else if let Some(fingerprint) = fingerprints.of(other) {
                 let import = Import {
@@ -74,11 +74,22 @@ pub fn shared_types(
     if messages.is_empty() { Ok(shared) } else { Err(messages) }
 }
 
-/// The end of the sentence about two shapes that differ.
-fn cause(own: &Shape, other: &Shape) -> String {
+/// The end of the sentence about two definitions that differ.
+fn cause(own: &Definition, other: &Definition) -> String {
     const RULE: &str = "a contract can give a shared schema neither subtypes nor a cursor";
 
-    let (Shape::Object(own), Shape::Object(other)) = (own, other) else {
+    // Only a union's discriminator can be skipped on one side and have a field on the other.
+    let skipped = own.choices.skipped.iter().chain(&other.choices.skipped);
+    let mut members = own.members().iter().chain(other.members());
+    if let Some(member) = members.find(|one| skipped.clone().any(|name| *name == one.name.wire)) {
+        return format!(
+            ", because `{}` is a union's discriminator in only one of them; remove its `readOnly`, \
+             since callers must send it",
+            member.name.wire.escape_debug()
+        );
+    }
+
+    let (Shape::Object(own), Shape::Object(other)) = (&own.shape, &other.shape) else {
         return format!("; {RULE}");
     };
     let lines = |member: &Member| {

@@ -199,6 +199,8 @@ pub struct Media {
     pub has_quoted_strings: bool,
     /// True for a multipart body in which a server refuses undeclared parts.
     pub refuses_other_parts: bool,
+    /// The `readOnly` parts of such a body, which a server accepts although they have no field.
+    pub skipped_parts: Vec<String>,
 }
 
 /// How the content of a media type is read and written.

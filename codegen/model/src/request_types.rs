@@ -23,6 +23,13 @@ impl Types {
         named
     }
 
+    /// Makes the types for requests leave out `readOnly` properties, as a server needs.
+    pub fn omit_read_only(&mut self) {
+        for id in self.iter().map(|(id, _)| id).collect::<Vec<_>>() {
+            self.get_mut(id).choices.omits_read_only = true;
+        }
+    }
+
     /// Gives the types for requests the names that they have in `earlier`. No definition may have
     /// one of these names.
     pub fn keep_request_names(&mut self, earlier: &Self) {

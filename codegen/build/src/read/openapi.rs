@@ -146,7 +146,7 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
             ..whole()
         },
         // Webhooks are neither served nor called, so their faults mustn't be reported.
-        Subject::Tool => Options { omits_webhooks: true, ..whole() },
+        Subject::Tool => Options { omits_webhooks: true, is_for_tool: true, ..whole() },
     }
 }
 
@@ -179,7 +179,15 @@ fn lower(
         has_former_conventions: true,
     };
 
-    let lowered = lowered?;
+    let mut lowered = lowered?;
+    // A comparison reads the contract for neither side, but reports the crate's own type names.
+    if matches!(subject, Subject::Compared(rules) if !rules.has_former_conventions)
+        && settings.sides != Sides::Client
+        && !settings.is_for_progenitor()
+    {
+        lowered.contract.types.omit_read_only();
+    }
+
     let is_current = subject == Subject::Current;
     if let Some(lint) = settings.lint.filter(|_| is_current) {
         reading.diagnostics.extend(lint(&lowered.contract, resolver));

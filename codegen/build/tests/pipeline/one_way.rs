@@ -12,7 +12,8 @@ const USER: &str =
 /// Writes a document whose only operation takes and returns the schema `User`.
 fn document(name: &str, version: &str, schemas: &str) -> PathBuf {
     let medium = "{ schema: { $ref: '#/components/schemas/User' } }";
-    let media_type = if name == "parts" { "multipart/form-data" } else { "application/json" };
+    let media_type =
+        if name.ends_with("parts") { "multipart/form-data" } else { "application/json" };
     let text = format!(
         "openapi: 3.1.0
 info: {{ title: Users, version: {version} }}
@@ -107,6 +108,25 @@ fn a_handler_gets_no_read_only_part() {
     let build = build("parts", &format!("User: {{ {USER} }}"));
     assert!(!structs(&build, "operations.rs").contains("admin"));
     assert!(structs(&build.sides(Sides::Client), "operations.rs").contains("admin"));
+}
+
+#[test]
+fn a_closed_body_skips_a_read_only_part() {
+    let build = build("closed-parts", &format!("User: {{ {USER}, additionalProperties: false }}"));
+    let operations = structs(&build, "operations.rs");
+    assert!(operations.contains(r#", closed, skips("admin") name"#), "{operations}");
+}
+
+#[test]
+fn diff_reports_the_request_type_that_a_read_only_property_adds_to_a_server() {
+    let writable = format!("User: {{ {} }}", USER.replace(", readOnly: true", ""));
+    let old = Build::new(document("renamed", "1.0.0", &writable));
+    let new = build("renamed", &format!("User: {{ {USER} }}"));
+    for (sides, expected) in [(Sides::Server, true), (Sides::Client, false)] {
+        let diff = new.clone().sides(sides).diff(&old.clone().sides(sides)).unwrap();
+        let changes = diff.verdict.unwrap().report.changes;
+        assert_eq!(changes.iter().any(|change| change.rule.id == "rust-name-changed"), expected);
+    }
 }
 
 #[test]

@@ -91,6 +91,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
             ends_with_done: false,
             has_quoted_strings: false,
             refuses_other_parts: false,
+            skipped_parts: Vec::new(),
         }],
         json_form: None,
     };

@@ -8,7 +8,7 @@ use crate::context::scope::Scope;
 use crate::custom_types::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::{Paragraphs, abridged};
-use crate::print::literal::string;
+use crate::print::literal::{joined, string};
 use crate::types::building::{self, Settable};
 use crate::types::decoding::{decode_value, length_limit};
 use crate::types::limits::with_limits;
@@ -28,6 +28,10 @@ pub(crate) fn declare_body_types(
             let mut declaration =
                 declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
             declaration.head.push_str(if one.refuses_other_parts { ", closed" } else { "" });
+            if !one.skipped_parts.is_empty() {
+                let names = joined(one.skipped_parts.iter().map(|name| string(name)));
+                declaration.head = format!("{}, skips({names})", declaration.head);
+            }
             let mut attributes = traits::derives("Clone, PartialEq", [one]);
             attributes.extend(scope.non_exhaustive());
             declarations.push(Declaration { attributes, ..declaration });

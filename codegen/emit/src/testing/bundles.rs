@@ -247,6 +247,7 @@ pub(crate) fn media(media_type: &str, rust: &str, content: Content) -> Media {
         ends_with_done: false,
         has_quoted_strings: false,
         refuses_other_parts: false,
+        skipped_parts: Vec::new(),
     }
 }
 

@@ -38,7 +38,8 @@ pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
     let media = body.media.iter().map(|media| {
         let format = match format(types, &media.content) {
             Format::Multipart(rules) if media.refuses_other_parts => {
-                Format::Multipart(list(rules.iter().copied().chain([PartRule::NO_OTHERS])))
+                let last = PartRule::NO_OTHERS.except(texts(&media.skipped_parts));
+                Format::Multipart(list(rules.iter().copied().chain([last])))
             }
             format => format,
         };

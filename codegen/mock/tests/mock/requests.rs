@@ -121,3 +121,13 @@ async fn a_single_file_is_valid_next_to_a_list_with_limits() {
         assert_eq!(upload(&mock, &vec!["a; filename=a"; count]).await, status, "{count}");
     }
 }
+
+#[tokio::test]
+async fn a_closed_body_ignores_a_read_only_part() {
+    let ids = "ids: { type: array, minItems: 2, items: { type: string }, readOnly: true }";
+    let keywords = format!("additionalProperties: false, properties: {{ name: {{}}, {ids} }}");
+    let mock = with_body("multipart/form-data", &keywords);
+    for (part, status) in [("ids", 204), ("\"ids[]\"", 204), ("id", 400)] {
+        assert_eq!(upload(&mock, &[part]).await, status, "{part}");
+    }
+}

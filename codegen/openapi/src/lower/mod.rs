@@ -143,6 +143,8 @@ pub struct Options {
     pub has_no_server: bool,
     /// True if no client is generated from the model, and so no webhook receiver either.
     pub has_no_client: bool,
+    /// True if the model is for `mock` or `conform`, which expect the same parts as a server.
+    pub is_for_tool: bool,
     /// True if the model is only for a tolerant client, which keeps all that it can.
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.

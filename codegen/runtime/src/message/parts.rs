@@ -28,7 +28,9 @@ pub struct PartRule {
     is_nullable: bool,
     takes_lists: bool,
     /// Set for [`NO_OTHERS`](Self::NO_OTHERS), which describes no part.
-    pub(crate) refuses_others: bool,
+    refuses_others: bool,
+    /// The parts that such a rule ignores instead.
+    skipped: &'static [&'static str],
 }
 
 impl PartRule {
@@ -46,7 +48,20 @@ impl PartRule {
             is_nullable: false,
             takes_lists: false,
             refuses_others: false,
+            skipped: &[],
         }
+    }
+
+    /// Makes [`NO_OTHERS`](Self::NO_OTHERS) ignore the parts with these names.
+    #[must_use]
+    pub const fn except(self, skipped: &'static [&'static str]) -> Self {
+        Self { skipped, ..self }
+    }
+
+    /// Returns true if this rule refuses an undeclared part with this name.
+    pub fn refuses(&self, name: &str) -> bool {
+        let is_skipped = |skipped: &&str| name == *skipped || extends(name, skipped);
+        self.refuses_others && !self.skipped.iter().any(is_skipped)
     }
 
     /// Allows the part to occur several times.

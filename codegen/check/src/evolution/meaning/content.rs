@@ -96,6 +96,7 @@ impl<'c> Builder<'c, '_> {
                 content,
                 ends_with_done,
                 refuses_other_parts,
+                skipped_parts: _,
                 has_quoted_strings,
                 rust: _,
             } = media;

@@ -109,6 +109,7 @@ fn content(sampler: &mut Sampler<'_>, media: &Media) -> Option<(String, String)>
                     ends_with_done: false,
                     has_quoted_strings: false,
                     refuses_other_parts: false,
+                    skipped_parts: Vec::new(),
                 };
                 let name = &part.name.wire;
                 let value = content(sampler, &one)?.1;

@@ -144,6 +144,7 @@ fn json_field(lowering: &Lowering<'_>, name: &str, ty: &Type, kind: Option<Kind>
         ends_with_done: false,
         has_quoted_strings: false,
         refuses_other_parts: false,
+        skipped_parts: Vec::new(),
     };
     Field {
         wire: name.to_owned(),

@@ -91,6 +91,11 @@ fn lower_each<'a>(
                 if events::has_quoted_strings(lowering, &medium, ty));
             let refuses_other_parts = matches!(content, Content::Multipart(_))
                 && multipart::refuses_other_parts(lowering, &medium);
+            let skipped_parts = if refuses_other_parts {
+                multipart::skipped_parts(lowering, &medium)
+            } else {
+                Vec::new()
+            };
             let media_type = member.name.to_owned();
             media.push(Media {
                 media_type,
@@ -99,6 +104,7 @@ fn lower_each<'a>(
                 ends_with_done,
                 has_quoted_strings,
                 refuses_other_parts,
+                skipped_parts,
             });
         } else {
             skipped.push((member.name, node));
@@ -334,6 +340,7 @@ pub(in super::super) fn of_parameter<'a>(
             ends_with_done: false,
             has_quoted_strings: false,
             refuses_other_parts: false,
+            skipped_parts: Vec::new(),
         },
         ty,
     ))

@@ -42,9 +42,7 @@ pub(super) fn content<'a>(
     let encodings = encodings(lowering, medium, &names);
     let mut parts = Vec::new();
     for (property, field) in properties.iter().zip(fields(names.iter().copied())) {
-        if !lowering.options.has_no_server
-            && lowering.schemas.is_for_other_direction(property.schema, medium.direction)
-        {
+        if is_skipped(lowering, medium, property) {
             continue;
         }
         let encoding =
@@ -52,6 +50,28 @@ pub(super) fn content<'a>(
         parts.push(part(lowering, medium, property, encoding, field)?);
     }
     Ok(Content::Multipart(parts))
+}
+
+/// Returns the names of the declared parts that have no field.
+pub(super) fn skipped_parts<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+) -> Vec<String> {
+    let Some(schema) = medium.node.get("schema") else { return Vec::new() };
+    let properties = lowering.properties(schema);
+    let skipped = properties.iter().filter(|property| is_skipped(lowering, medium, property));
+    skipped.map(|property| property.name.to_owned()).collect()
+}
+
+/// Returns true for a part that a server neither reads nor sends, because it's `readOnly` in a
+/// request or `writeOnly` in a response.
+fn is_skipped<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    property: &Property<'a>,
+) -> bool {
+    (!lowering.options.has_no_server || lowering.options.is_for_tool)
+        && lowering.schemas.is_for_other_direction(property.schema, medium.direction)
 }
 
 /// Returns true if the schema of a request allows no parts but its `properties`.

@@ -221,6 +221,7 @@ fn media(contract: &Contract, media: &Media) -> String {
                         ends_with_done: false,
                         has_quoted_strings: false,
                         refuses_other_parts: false,
+                        skipped_parts: Vec::new(),
                     };
                     let repeated = if part.repeated { " repeated" } else { "" };
                     let headers: Vec<String> = part

@@ -147,6 +147,7 @@ pub(crate) fn media(media_type: &str, content: Content) -> Media {
         ends_with_done: false,
         has_quoted_strings: false,
         refuses_other_parts: false,
+        skipped_parts: Vec::new(),
     }
 }
 

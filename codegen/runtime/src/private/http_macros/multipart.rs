@@ -1,11 +1,11 @@
 //! The macro for multipart bodies.
 
-/// Declares a struct with a field for each part. With `closed`, a server refuses other parts.
-/// `repeated[2, 3]` limits the length of a list.
+/// Declares a struct with a field for each part. With `closed`, a server refuses other parts,
+/// except those in `skips`. `repeated[2, 3]` limits the length of a list.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! multipart {
-    ($(#[$meta:meta])* pub struct $name:ident $(, $closed:ident)? {
+    ($(#[$meta:meta])* pub struct $name:ident $(, $closed:ident $(, skips($($skipped:literal),* $(,)?))?)? {
         $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident($($setting:expr)?))*
             => $presence:ident $([$min:expr, $max:expr])? $($read:ident $(($($given:tt)*))?)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
@@ -23,7 +23,7 @@ macro_rules! multipart {
         $($crate::__setters!($name $setters);)?
         impl $crate::message::Multipart for $name {
             const PARTS: &'static [$crate::message::PartRule] =
-                &[$($crate::__part!($presence $format $part $(.$how($($setting)?))*),)* $($crate::__part!($closed))?];
+                &[$($crate::__part!($presence $format $part $(.$how($($setting)?))*),)* $($crate::__part!($closed $($($skipped)*)?))?];
         }
         impl $crate::message::Read for $name {
             #[allow(unused_variables, reason = "a body may have no parts")]
@@ -52,7 +52,7 @@ macro_rules! __parts_constructor {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __part {
-    (closed) => { $crate::message::PartRule::NO_OTHERS };
+    (closed $($skipped:literal)*) => { $crate::message::PartRule::NO_OTHERS.except(&[$($skipped),*]) };
     (repeated $($rest:tt)*) => { $crate::__part!(@ $($rest)*).repeated() };
     (some $($rest:tt)*) => { $crate::__part!(@ $($rest)*).repeated() };
     (required $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };

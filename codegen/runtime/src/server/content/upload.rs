@@ -109,7 +109,7 @@ impl Upload<'_> {
                 let is_file = rule.is_some_and(|rule| matches!(rule.format, Format::Bytes));
                 let is_declared = rule.is_some();
                 let is_needed = is_declared || raw.is_charset();
-                if !is_needed && self.refuses_others() {
+                if !is_needed && self.refuses(&raw.name) {
                     return Err(undeclared(&raw.name));
                 }
                 self.current = is_needed.then(|| Part {
@@ -135,9 +135,9 @@ impl Upload<'_> {
     }
 
     /// A receiver of webhooks that reads as a client accepts what the sender has added.
-    fn refuses_others(&self) -> bool {
+    fn refuses(&self, name: &str) -> bool {
         self.context.mode.is_for_requests()
-            && self.rules.last().is_some_and(|rule| rule.refuses_others)
+            && self.rules.last().is_some_and(|rule| rule.refuses(name))
     }
 
     async fn end_part(&mut self) -> Result<(), Rejection> {

@@ -51,13 +51,6 @@ pub(super) fn weaken(types: &mut Types) {
     }
 }
 
-/// Makes the types for requests leave out `readOnly` properties.
-pub(super) fn omit_read_only(types: &mut Types) {
-    for id in types.iter().map(|(id, _)| id).collect::<Vec<_>>() {
-        types.get_mut(id).choices.omits_read_only = true;
-    }
-}
-
 /// Lets requests keep the `readOnly` properties that select a union's variant. Frameworks mark a
 /// discriminator like that if its class has no setter for it, but callers must still send it.
 pub(super) fn keep_selecting_properties(types: &mut Types) {

@@ -32,7 +32,7 @@ pub(super) fn finish(schemas: &mut Schemas<'_>) {
     direction::weaken(&mut schemas.types);
     direction::keep_selecting_properties(&mut schemas.types);
     if schemas.reader.has_server {
-        direction::omit_read_only(&mut schemas.types);
+        schemas.types.omit_read_only();
     }
     finite::report(schemas);
 }

@@ -207,6 +207,7 @@ impl Pair {
 /// Matches the stored IDs that no change answers to, by comparing the versions under the rules that
 /// may have printed them. The same files are read in the same order, so positions stay comparable.
 fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[Settings; 2]) {
+    report.adopt_ids_of_regrouped(ids);
     let relevant = [&pair.old, &pair.new].map(|reading| reading.facts.former_rules);
     for rules in FormerRules::combinations(relevant) {
         let unmatched: Vec<&str> = ids.iter().copied().filter(|id| !report.has_id(id)).collect();
@@ -214,7 +215,9 @@ fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[
             return;
         }
         let earlier = Pair::read(settings, Language::OpenApi, rules);
-        if let Some(former) = earlier.judge() {
+        if let Some(mut former) = earlier.judge() {
+            former.adopt_ids_of_regrouped(ids);
+            report.former_ids.append(&mut former.former_ids);
             let known = unmatched.iter().filter(|id| former.has_id(id));
             report.former_ids.extend(known.map(|id| (*id).to_owned()));
             report.adopt_ids(&former, ids);

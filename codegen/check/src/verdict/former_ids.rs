@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use counterpart_diagnostic::Span;
 
-use super::{Change, Report};
+use super::{Breaks, Change, Report};
 
 impl Report {
     /// Returns true if a change, or one of its [uses](Change::uses), answers to this ID.
@@ -40,6 +40,33 @@ impl Report {
         for change in &mut self.changes {
             let same = change.counterparts(&earlier.changes, &unmatched);
             change.adopt_ids(&same, wanted, stored);
+        }
+    }
+
+    /// Like [`adopt_ids`](Self::adopt_ids), for the edits among regrouped query parameters, which
+    /// 0.1 saw as removed and added. An edit is accepted if all that it may have been part of is.
+    #[doc(hidden)]
+    pub fn adopt_ids_of_regrouped(&mut self, stored: &[&str]) {
+        let Some(earlier) = self.ungrouped.take() else { return };
+        let ids = |change: &Change| -> Vec<String> {
+            stored.iter().filter(|id| change.has_id(id)).map(|id| (*id).to_owned()).collect()
+        };
+        let replaced: Vec<&Change> =
+            earlier.changes.iter().filter(|change| !self.has_id(&change.id())).collect();
+        self.former_ids.extend(replaced.iter().copied().flat_map(ids));
+
+        for change in self.changes.iter_mut().filter(|change| !earlier.has_id(&change.id())) {
+            let mut needed = Vec::new();
+            for &other in replaced.iter().filter(|other| change.shares_operation(other)) {
+                let is_for_handlers = !change.breaks.hurts_callers()
+                    && other.breaks.intersects(Breaks::IMPLEMENTATIONS);
+                if other.breaks.hurts_callers() || is_for_handlers {
+                    needed.push(ids(other));
+                }
+            }
+            if !needed.iter().any(Vec::is_empty) {
+                change.former_ids.extend(needed.concat());
+            }
         }
     }
 

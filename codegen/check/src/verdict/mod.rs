@@ -41,6 +41,8 @@ pub struct Report {
     /// if their edit has no effect anymore.
     #[doc(hidden)]
     pub former_ids: Vec<String>,
+    /// The report of 0.1 for versions that regroup query parameters, whose IDs may be stored.
+    pub(crate) ungrouped: Option<Box<Self>>,
 }
 
 impl Report {

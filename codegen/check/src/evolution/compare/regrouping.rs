@@ -6,6 +6,14 @@ use counterpart_model::Place;
 
 use super::super::graph::{Graph, Node, NodeId, Part, Role};
 
+/// The names by which query parameters are paired.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum QueryNames {
+    Sent,
+    /// The rule of 0.1, under which a regrouped parameter is removed and added.
+    Declared,
+}
+
 /// The parameters of two versions of an operation that can only be compared by their names on the
 /// wire.
 pub(super) struct Regrouping<'g> {

@@ -10,7 +10,7 @@ use super::super::note::{Edit, Flow, Location};
 use super::super::place::Place;
 use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb, Wording};
-use super::regrouping::Regrouping;
+use super::regrouping::{QueryNames, Regrouping};
 use super::{Comparison, Pairing, Site};
 
 /// Maximum number of steps within a site. References to places other than components can nest
@@ -178,7 +178,12 @@ impl<'c, 'g> Walk<'c, 'g> {
         location: &Location,
         parts: &mut BTreeSet<&'g Part>,
     ) {
+        if self.comparison.query_names == QueryNames::Declared {
+            return;
+        }
+
         let regrouping = Regrouping::new(self.comparison.graph, holders.map(|id| self.node(id)));
+        self.comparison.has_regrouping |= !regrouping.parts.is_empty();
         parts.retain(|part| !regrouping.parts.contains(part));
         for (name, nodes) in regrouping.names {
             let part = &Part::Request(format!("query parameter `{name}`"));

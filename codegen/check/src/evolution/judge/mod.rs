@@ -27,7 +27,7 @@ use std::collections::HashSet;
 use counterpart_diagnostic::Span;
 use counterpart_model::{Contract, Remainder};
 
-use super::compare::Comparison;
+use super::compare::{Comparison, QueryNames};
 use super::diff::{moved, pair_operations};
 use super::graph::{Graph, NodeId, Part};
 use super::meaning::{self, Meaning, Operation, Schemes};
@@ -50,6 +50,10 @@ pub struct Document<'d> {
 
 /// Finds and judges the changes between two versions of a document.
 pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
+    judge_by(QueryNames::Sent, old, new)
+}
+
+fn judge_by(query_names: QueryNames, old: Document<'_>, new: Document<'_>) -> Report {
     let schemes = Schemes::new([old.contract, new.contract]);
     let mut graph = Graph::default();
     let [(before, old_catalog), (after, new_catalog)] = [old, new]
@@ -62,11 +66,15 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
         findings: Findings::default(),
         covered: Covered::default(),
     };
+    trial.comparison.query_names = query_names;
     trial.document([before.outside, after.outside]);
     trial.operations(&before, &after);
     trial.catalog([old_catalog, new_catalog], &moved_schemas(old.contract, new.contract));
 
     let mut report = trial.findings.into_report();
+    if trial.comparison.has_regrouping {
+        report.ungrouped = Some(Box::new(judge_by(QueryNames::Declared, old, new)));
+    }
     let operations = before.operations.iter().chain(&after.operations);
     report.scopes =
         operations.map(|operation| scope(graph.node(operation.node), old.remainder)).collect();

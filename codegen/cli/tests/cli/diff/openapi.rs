@@ -1,6 +1,6 @@
 //! Verdicts on OpenAPI documents. The tests of `counterpart-check` have a case for each rule.
 
-use super::{check, folder_with, lines, report};
+use super::{check, folder_with, lines, report, run};
 use crate::command::DOCUMENT;
 
 const OLD: &str = "openapi: 3.1.0
@@ -86,6 +86,32 @@ fn a_schema_that_moves_to_another_file_is_not_removed() {
             "schema-removed [rust-names] : schema `Toy` was removed\n",
             "{reference}"
         );
+    }
+}
+
+#[test]
+fn the_lines_of_0_1_accept_the_edits_among_regrouped_parameters() {
+    const MOVED: &str = "request-parameter-removed:aeadf9fada51@1.0.0";
+    const SHORTER: &str = "request-max-length-decreased:18efc20e68e8@1.0.0";
+    let document = |parameters: &str| {
+        format!(
+            "openapi: 3.1.0\ninfo: {{ title: Api, version: 1.0.0 }}\npaths:\n  /a: {{ get: {{ \
+             parameters: [{parameters}], responses: {{ '204': {{ description: Done. }} }} }} }}"
+        )
+    };
+    let old = document(
+        "{ in: query, name: filter, schema: { properties: { a: { type: string } } } }, \
+         { in: query, name: b, schema: { type: string } }",
+    );
+    let new = document(
+        "{ in: query, name: filter, schema: { properties: \
+         { a: { type: string, maxLength: 3 }, b: { type: string } } } }",
+    );
+
+    for (entries, code) in [(format!("{MOVED}\n{SHORTER}"), 0), (MOVED.to_owned(), 1)] {
+        let folder = folder_with(&[("old.yaml", &old), ("new.yaml", &new), ("ok.txt", &entries)]);
+        let printed = run(&folder, "diff old.yaml new.yaml --accept ok.txt", code);
+        assert!(!printed.contains("ok.txt:"), "{printed}");
     }
 }
 

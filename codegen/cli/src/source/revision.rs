@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::Language;
 use counterpart_build::config::{Config, Contract, Inputs, Owner, Paths};
+use counterpart_build::{Language, Product};
 
 use super::git::Export;
 use super::owners::Owners;
@@ -75,15 +75,23 @@ impl Revision {
     /// Returns `None` unless both have one, and are generated from an OpenAPI document.
     ///
     /// That file differs from its source, so it's never compared with one.
-    pub(crate) fn generated_documents(&self, old: &Owner, new: &Owner) -> Option<Versions> {
-        let build = new.for_generation(Contract::of_owner(Inputs::default(), new)?.build()).ok()?;
-        build.language().ok().filter(|language| *language == Language::OpenApi)?;
-        let files = build.generate(&mut |_| ()).ok()?.into_product().files;
-        let document = files.into_iter().find(|file| file.path == GENERATED)?;
+    pub(crate) fn generated_documents(
+        &self,
+        old: &Owner,
+        new: &Owner,
+    ) -> Result<Option<Versions>, String> {
+        let Some(product) = generate_openapi(new) else { return Ok(None) };
+        if product.has_errors() {
+            return Err("the new version has errors; run `counterpart generate` to see them".into());
+        }
+        let document = product.files.into_iter().find(|file| file.path == GENERATED);
+        Ok(document.and_then(|file| self.with_old_document(old, new, &file.text)))
+    }
 
+    fn with_old_document(&self, old: &Owner, new: &Owner, document: &str) -> Option<Versions> {
         let folder = new_folder().ok()?;
         let path = folder.path().join(GENERATED);
-        std::fs::write(&path, document.text).ok()?;
+        std::fs::write(&path, document).ok()?;
         let mut source = Source::of_crate(&of_generated_document(new)).ok()?;
         source.files.first = path;
         let prefix = new.folder.join("").display().to_string();
@@ -98,6 +106,14 @@ impl Source {
     pub(crate) fn of_crate(owner: &Owner) -> Result<Self, String> {
         Self::in_working_tree(location_of(owner))
     }
+}
+
+/// Returns `None` for a crate that isn't generated from an OpenAPI document.
+fn generate_openapi(owner: &Owner) -> Option<Product> {
+    let build = owner.for_generation(Contract::of_owner(Inputs::default(), owner)?.build()).ok()?;
+    build.language().ok().filter(|language| *language == Language::OpenApi)?;
+    // A missing version bump would stop the generation, and so hide the changes.
+    Some(build.published(Vec::new()).generate(&mut |_| ()).ok()?.into_product())
 }
 
 /// A crate whose contract is the `openapi.json` of `owner`, which has the result of its overlays

@@ -69,11 +69,17 @@ impl Run<'_> {
         let path = escape(&new.path()).into_owned();
         if section.fails_for(&obstacle) {
             eprintln!("error: failed to compare `{path}`: {}", obstacle.message());
-            if matches!(&obstacle, Obstacle::Unavailable(gap) if gap.is_permanent()) {
-                eprintln!(
-                    "  help: for an OpenAPI document, committing the crate's `openapi.json` is \
-                     enough; remove `{path}/{ACCEPT_FILE}` until the base branch has the file"
-                );
+            match &obstacle {
+                Obstacle::Unavailable(gap) if gap.is_permanent() => eprintln!(
+                    "  help: for an OpenAPI document, it's enough to commit the crate's \
+                     `openapi.json` as an ordinary file; remove `{path}/{ACCEPT_FILE}` until the \
+                     base branch has the file"
+                ),
+                Obstacle::Unavailable(_) => eprintln!(
+                    "  help: if this change removes the submodule, compare the versions in a clone \
+                     that has it, and remove `{path}/{ACCEPT_FILE}` until the change is merged"
+                ),
+                Obstacle::Old(_) | Obstacle::New(_) => {}
             }
             self.unreadable.push(format!("`{path}`"));
         } else {
@@ -131,7 +137,8 @@ impl Run<'_> {
         match self.read_sources(old, new, accepted) {
             // Only a gap that every clone has, so that IDs are the same in CI and locally.
             Err(Obstacle::Unavailable(gap)) if gap.is_permanent() => {
-                let versions = self.revision.generated_documents(old, new);
+                let versions =
+                    self.revision.generated_documents(old, new).map_err(Obstacle::New)?;
                 let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
                 comparison.ok_or(Obstacle::Unavailable(gap))
             }

@@ -10,6 +10,7 @@ use crate::project::{exists, normalized};
 use crate::source::Revision;
 
 /// A generated crate in the working tree or in a revision.
+#[derive(Clone)]
 pub(super) struct Crate {
     /// Relative to the current folder, and empty for that folder itself.
     pub(super) folder: PathBuf,
@@ -51,11 +52,13 @@ impl Pairs {
             let is_gone = |one: &Crate| !one.folder.join(config::FILE).exists();
             let mut gone = elsewhere.into_iter().filter(is_gone).collect();
             pair(&mut current, &mut gone, |new, old| new.name == old.name);
+            pair_leftovers(&mut current, &mut gone, revision);
         }
         pair(&mut current, &mut old, |new, old| new.name == old.name && new.folder == old.folder);
         pair(&mut current, &mut old, |new, old| new.name == old.name);
         pair(&mut current, &mut old, |new, old| new.folder == old.folder);
         pair(&mut current, &mut old, |new, old| new.is_same_kind(old) && new.reads_like(old));
+        pair_by_moved_accept_file(&mut current, revision);
         pair_leftovers(&mut current, &mut old, revision);
         Ok(Self { current, removed: old })
     }
@@ -74,6 +77,14 @@ impl Crate {
         let name = name.unwrap_or_else(|| package_name(&normalized(&Path::new(".").join(&folder))));
         let owner = options.map(|options| Owner::new(&folder, options));
         Some(Self { folder, name, owner })
+    }
+
+    fn has_accept_file(&self) -> bool {
+        exists(&self.folder.join(ACCEPT_FILE))
+    }
+
+    fn had_accept_file(&self, revision: &Revision) -> bool {
+        revision.file(&self.folder.join(ACCEPT_FILE)).is_some()
     }
 
     /// Returns true if both crates have a contract at the same path.
@@ -112,6 +123,15 @@ fn pair(
     }
 }
 
+/// Compares a new crate with the one whose contract and accept file it takes over, as when a crate
+/// is split into a client and a server.
+fn pair_by_moved_accept_file(current: &mut [(Crate, Option<Crate>)], revision: &Revision) {
+    let unchecked = current.iter().filter(|(new, _)| !new.has_accept_file());
+    let old = unchecked.filter_map(|(_, old)| old.clone());
+    let mut old: Vec<Crate> = old.filter(|old| old.had_accept_file(revision)).collect();
+    pair(current, &mut old, |new, old| new.has_accept_file() && new.reads_like(old));
+}
+
 /// Takes a new crate with an accept file for a removed one that had one too, since git records no
 /// renames. A wrong guess only asks for acceptance, whereas no guess would turn the check off.
 fn pair_leftovers(
@@ -120,9 +140,8 @@ fn pair_leftovers(
     revision: &Revision,
 ) {
     for (new, old) in current.iter_mut().filter(|(_, old)| old.is_none()) {
-        if exists(&new.folder.join(ACCEPT_FILE)) {
-            let was_checked = |old: &Crate| revision.file(&old.folder.join(ACCEPT_FILE)).is_some();
-            let candidates = (0..).zip(&*unpaired).filter(|(_, old)| was_checked(old));
+        if new.has_accept_file() {
+            let candidates = (0..).zip(&*unpaired).filter(|(_, old)| old.had_accept_file(revision));
             let best = candidates.min_by_key(|(_, old)| old.file_names() != new.file_names());
             *old = best.map(|(at, _)| at).map(|at| unpaired.remove(at));
         }

@@ -79,6 +79,7 @@ fn a_document_in_a_submodule_is_compared_or_fails() {
         let (summary, log) = run_check(&check_out(&root, 2), 2);
         assert!(summary.contains("submodule `specs`"), "{contract}: {summary}");
         assert!(log.contains("`fetch-depth: 0`"), "{contract}: {log}");
+        assert!(log.contains("if this change removes the submodule"), "{contract}: {log}");
     }
 }
 
@@ -158,6 +159,25 @@ fn an_ignored_document_is_compared_by_way_of_the_crate() {
 }
 
 #[test]
+fn an_ignored_document_is_not_blamed_for_the_errors_of_the_new_version() {
+    let (_directory, root) = repository(&[("pets.yaml", PETS)]);
+    create_service(&root, "pets.yaml");
+    run(&root, "publish", 0);
+    write(&root, &[(".gitignore", "/pets.yaml")]);
+    git(&root, "rm --quiet --cached pets.yaml");
+    commit(&root);
+    commit(&root);
+
+    edit(&root.join("pets.yaml"), "maxLength: 40", "maxLength: 30");
+    assert!(run_check(&root, 1).0.contains(SHORTER));
+
+    // Only `generate` refuses this.
+    edit(&root.join("pets.yaml"), "paths:", "security: { key: [] }\npaths:");
+    let (_, log) = run_check(&root, 2);
+    assert!(log.contains("the new version has errors") && !log.contains("commit it"), "{log}");
+}
+
+#[test]
 fn ignored_protos_fail() {
     for ignored in ["shop.proto", "common/money.proto"] {
         let (_directory, root) = repository(&[("shop.proto", SHOP), ("common/money.proto", MONEY)]);
@@ -188,6 +208,35 @@ fn a_renamed_crate_is_compared() {
         let (summary, _) = run_check(&root, 1);
         assert!(summary.contains("moved from `api`") && summary.contains(SHORTER), "{summary}");
     }
+}
+
+#[test]
+fn a_crate_that_is_renamed_while_its_workspace_moves_is_compared() {
+    let (_directory, root) = repository(&[("pets.yaml", PETS)]);
+    create_service(&root, "pets.yaml");
+
+    let backend = root.join("backend");
+    fs::create_dir(&backend).unwrap();
+    git(&root, "mv Cargo.toml src pets.yaml backend");
+    git(&root, "mv api backend/shop-api");
+    edit(&backend.join("shop-api/counterpart.toml"), "\"api\"", "\"shop-api\"");
+    edit(&backend.join("pets.yaml"), "maxLength: 40", "maxLength: 30");
+
+    assert!(run(&backend, "diff --workspace HEAD:", 1).contains(SHORTER));
+}
+
+#[test]
+fn a_crate_that_takes_over_an_accept_file_is_compared() {
+    let (_directory, root) = repository(&[("pets.yaml", PETS)]);
+    create_service(&root, "pets.yaml");
+
+    run(&root, "generate pets.yaml --output server --only server", 0);
+    git(&root, "mv api/accepted-changes.txt server");
+    edit(&root.join("pets.yaml"), "maxLength: 40", "maxLength: 30");
+    commit(&root);
+
+    let (_, log) = run_check(&root, 1);
+    assert!(log.contains("`server/accepted-changes.txt`"), "{log}");
 }
 
 #[test]

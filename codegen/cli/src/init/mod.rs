@@ -88,8 +88,8 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         Project::CrateAlone => created::crate_alone(&place, &mut changes),
     };
 
+    place.check_room_for(&changes)?;
     if arguments.dry_run {
-        changes.check()?;
         changes.list().for_each(|(verb, path)| eprintln!("{verb} {}", path.display()));
         return Ok(ExitStatus::Success);
     }

@@ -8,6 +8,7 @@ use counterpart_build::config::{self, Config, Side, Workspace, package_name, rel
 
 use super::needs;
 use crate::arguments::CrateOptions;
+use crate::changes::Changes;
 use crate::project::{self, exists, is_member_of_workspace, is_usable_name, library_name};
 use crate::service;
 use crate::service::folder::part_of_package;
@@ -56,6 +57,15 @@ impl Place {
         }
         let name = choose_name(&project, &folder, options, contract)?;
         Ok(Self { project, folder, name })
+    }
+
+    /// Fails if a file is in the way, and names the crate if that only seemed to be unfinished.
+    pub(super) fn check_room_for(&self, changes: &Changes) -> Result<(), String> {
+        let result = changes.check();
+        if result.is_err() && exists(&self.folder.join("Cargo.toml")) {
+            check_free(&self.folder, &self.project)?;
+        }
+        result
     }
 }
 

@@ -193,4 +193,7 @@ fn a_file_from_an_interrupted_run_gets_its_declaration() {
 
     write_if_changed(&root.join("src/handlers.rs"), &complete.replace("mod tour", "// mod tour"));
     assert!(run(&root, "generate --handlers", 0).contains("no handlers are missing"));
+
+    write_if_changed(&root.join("src/handlers/backup.rs"), &read(&root, "src/handlers/pets.rs"));
+    assert!(run(&root, "generate --handlers", 0).contains("no handlers are missing"));
 }

@@ -553,6 +553,40 @@ fn an_interrupted_run_is_completed_by_the_next() {
 }
 
 #[test]
+#[cfg(unix)]
+fn a_run_that_is_killed_while_writing_is_completed_by_the_next() {
+    // The system kills a process whose file exceeds this number of blocks.
+    let init = |root: &Path, blocks: &str| {
+        let script = format!("ulimit -c 0; ulimit -f {blocks}; exec \"$0\" init openapi.yaml");
+        let mut shell = Command::new("/bin/sh");
+        shell.args(["-c", script.as_str(), env!("CARGO_BIN_EXE_counterpart")]);
+        shell.env("PATH", "").current_dir(root).output().unwrap()
+    };
+    let root = empty("init-killed");
+    assert!(init(&root, "unlimited").status.success());
+    let complete = files(&root);
+
+    for blocks in ["0", "2"] {
+        let root = empty("init-killed");
+        assert!(!init(&root, blocks).status.success());
+
+        let output = init(&root, "unlimited");
+        assert!(output.status.success(), "{}", text(&output));
+        assert_eq!(files(&root), complete, "{blocks} blocks");
+    }
+}
+
+#[test]
+fn a_crate_that_the_root_does_not_depend_on_is_still_a_generated_crate() {
+    let root = empty("init-unused-crate");
+    write_if_changed(&root.join("Cargo.toml"), "[workspace]\nmembers = ['api']\n");
+    run(&root, "generate openapi.yaml --output api", 0);
+    write_if_changed(&root.join("openapi.yaml"), &DOCUMENT.replace("40", "30"));
+
+    assert!(run(&root, "init openapi.yaml", 2).contains("`api` is already a generated crate"));
+}
+
+#[test]
 fn a_workspace_can_list_its_members_with_any_glob() {
     for (pattern, is_listed) in
         [("[ab]pi", true), ("./a*", true), ("[xy]pi", false), ("*/api", false)]

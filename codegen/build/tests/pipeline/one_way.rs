@@ -138,6 +138,24 @@ fn a_server_has_no_custom_type_with_read_only_properties() {
 }
 
 #[test]
+fn a_server_has_no_map_that_would_hold_a_one_way_property_of_a_condition() {
+    for keyword in ["readOnly", "writeOnly"] {
+        let pin = format!("pin: {{ {keyword}: true }}");
+        let user = |own: &str| {
+            format!(
+                "User: {{ properties: {{ name: {{}}, {own} }}, additionalProperties: true, \
+                 if: {{ required: [name] }}, then: {{ properties: {{ {pin} }} }} }}"
+            )
+        };
+        let product = generate(&build("condition", &user("")));
+        assert!(product.has_errors(), "{keyword}");
+        assert!(product.diagnostics.iter().any(|found| found.code.id == "CP1171"), "{keyword}");
+        assert!(!generate(&build("condition", &user("")).sides(Sides::Client)).has_errors());
+        assert!(!generate(&build("condition", &user(&pin))).has_errors(), "{keyword}");
+    }
+}
+
+#[test]
 fn a_keyword_without_effect_only_stops_the_current_version_of_a_server() {
     let mixed = "User: { properties: { pin: { anyOf: [{ type: string, writeOnly: true }, { type: integer }] } } }";
     assert!(generate(&build("mixed", mixed)).has_errors());

@@ -36,11 +36,15 @@ impl<'t> Holders<'t> {
     }
 
     pub(super) fn holds(&self, name: &str) -> bool {
+        self.declares(name) || !self.further_values().is_empty()
+    }
+
+    /// Like [`holds`](Self::holds), but a map doesn't count.
+    pub(super) fn declares(&self, name: &str) -> bool {
         let mut pins = self.structs.iter().flat_map(|(object, _)| &object.pins);
         self.members().any(|member| member.name.wire == name)
             || pins.any(|pin| pin.wire == name)
             || self.implied.contains(&name)
-            || !self.further_values().is_empty()
     }
 
     /// The types of the properties that have no field.

@@ -162,9 +162,11 @@ impl<'a> Schemas<'a> {
         let Declarations { checked, mut one_way, .. } = std::mem::take(&mut self.declarations);
         let types = &self.types;
         self.reader.silently(|reader| {
-            let (fields, losses) = properties::compare(reader, types, &checked, &mut one_way);
+            let (fields, losses, mut keywords) =
+                properties::compare(reader, types, &checked, &mut one_way);
             lost.extend(losses);
-            Unheld { lost, fields, keywords: one_way::compare(reader, types, &one_way) }
+            keywords.extend(one_way::compare(reader, types, &one_way));
+            Unheld { lost, keywords, fields }
         })
     }
 

@@ -1,12 +1,13 @@
 //! Finds `readOnly` and `writeOnly` in places where they have no effect on a property.
 
+use super::holder::Holders;
 use super::{branches, item_schemas, value_schemas, variants};
 use crate::lower::overlay;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
 use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Member, OneWay, Presence, Shape, TypeId, Types};
+use counterpart_model::{Additional, Member, OneWay, Presence, Shape, TypeId, Types};
 use std::collections::{HashMap, HashSet};
 
 const READ_ONLY: &str = "readOnly";
@@ -52,7 +53,7 @@ pub(super) fn compare<'a>(
             ];
             for (keyword, place, has_both) in found {
                 let Some(place) = place else { continue };
-                let warning = warning(member, keyword, place);
+                let warning = warning(&member.name.wire, property, keyword, place);
                 let diagnostic = if has_both {
                     warning
                         .help("a property cannot have both `readOnly` and `writeOnly`; remove one")
@@ -62,6 +63,37 @@ pub(super) fn compare<'a>(
                     warning.help_with_actions(&advice, &actions(reader, member, keyword))
                 };
                 ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
+            }
+        }
+    }
+    ignored
+}
+
+/// Finds the keywords of a property that has no field, so that a server's map would pass it on.
+pub(super) fn ignored_in_maps<'a>(
+    reader: &mut SchemaReader<'a>,
+    types: &Types,
+    holders: &Holders<'_>,
+    (name, declaration, all): (&str, Node<'a>, &All<'a>),
+) -> Vec<IgnoredKeyword> {
+    if reader.is_literal || !reader.has_server {
+        return Vec::new();
+    }
+
+    let (read_only, write_only) = keywords(reader, all);
+    let property = declaration.place();
+    let mut ignored = Vec::new();
+    for (keyword, place) in [(WRITE_ONLY, write_only), (READ_ONLY, read_only)] {
+        let Some(place) = place else { continue };
+        let diagnostic = warning(name, property, keyword, place)
+            .help(format!("also list it in the object's own `properties`, with `{keyword}: true`"));
+        for &(object, origin) in &holders.structs {
+            if matches!(object.additional, Additional::Kept { .. }) {
+                let owners = types.iter().filter(|(_, definition)| definition.origin == *origin);
+                for (owner, _) in owners {
+                    let diagnostic = diagnostic.clone();
+                    ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
+                }
             }
         }
     }
@@ -98,15 +130,13 @@ fn keywords<'a>(reader: &mut SchemaReader<'a>, all: &All<'a>) -> (Option<Span>, 
     found
 }
 
-fn warning(member: &Member, keyword: &str, place: Span) -> Diagnostic {
-    let message = format!("`{keyword}` has no effect on property `{}`", member.name.wire);
+fn warning(name: &str, property: Span, keyword: &str, place: Span) -> Diagnostic {
+    let message = format!("`{keyword}` has no effect on property `{name}`");
     let result = match keyword {
         WRITE_ONLY => "responses still include this property, so a handler could send it back",
         _ => "requests still include this property, so a caller could set it",
     };
-    Diagnostic::warning(codes::UNHELD_DIRECTION, message)
-        .at(place, "ignored")
-        .at(member.origin.span, result)
+    Diagnostic::warning(codes::UNHELD_DIRECTION, message).at(place, "ignored").at(property, result)
 }
 
 fn actions(reader: &SchemaReader<'_>, member: &Member, keyword: &str) -> Vec<String> {

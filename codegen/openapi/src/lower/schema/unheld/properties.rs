@@ -2,6 +2,7 @@
 
 use super::fields::{NewFields, untyped_field};
 use super::holder::Holders;
+use super::one_way::{IgnoredKeyword, ignored_in_maps};
 use super::{Checked, Lost, branches, item_schemas, note_schemas, value_schemas, variants};
 use crate::lower::overlay;
 use crate::lower::schema::SchemaReader;
@@ -33,16 +34,18 @@ struct Comparison<'a, 't, 'r> {
     visited: HashSet<(Identity, Vec<*const ()>)>,
     /// Several structs can have the same origin, such as the variants of a union.
     lacks: BTreeMap<(Span, &'t str), Vec<Lack<'a, 't>>>,
+    ignored: Vec<IgnoredKeyword>,
 }
 
-/// Returns the fields that structs can gain, and a loss for each that still lacks properties. The
-/// schemas of the properties that already have a field are added to `one_way`.
+/// Returns the fields that structs can gain, a loss for each that still lacks properties, and the
+/// keywords that maps ignore. The schemas of the properties that already have a field are added to
+/// `one_way`.
 pub(super) fn compare<'a>(
     reader: &mut SchemaReader<'a>,
     types: &Types,
     checked: &[Checked<'a>],
     one_way: &mut HashMap<Span, All<'a>>,
-) -> (Vec<NewFields>, Vec<Lost>) {
+) -> (Vec<NewFields>, Vec<Lost>, Vec<IgnoredKeyword>) {
     let mut comparison = Comparison {
         reader,
         types,
@@ -50,6 +53,7 @@ pub(super) fn compare<'a>(
         waiting: Vec::new(),
         visited: HashSet::new(),
         lacks: BTreeMap::new(),
+        ignored: Vec::new(),
     };
     for Checked { keywords, shape, origin, held, .. } in checked {
         let mut holders = Holders::of_shape(types, shape, origin);
@@ -62,8 +66,9 @@ pub(super) fn compare<'a>(
         comparison.compare(&facts, &holders);
     }
 
+    let Comparison { lacks: by_origin, ignored, .. } = comparison;
     let (mut fields, mut losses) = (Vec::new(), Vec::new());
-    for mut lacks in comparison.lacks.into_values() {
+    for mut lacks in by_origin.into_values() {
         for lack in &mut lacks {
             fields.extend(lack.take_fields(reader, types));
         }
@@ -79,7 +84,7 @@ pub(super) fn compare<'a>(
             body.and_then(|body| body.listing.clone()),
         ));
     }
-    (fields, losses)
+    (fields, losses, ignored)
 }
 
 impl<'a> Lack<'a, '_> {
@@ -158,6 +163,10 @@ impl<'a, 't> Comparison<'a, 't, '_> {
         for FoundProperty { name, node, all, .. } in declared {
             if !holders.holds(name) && !all.iter().any(|schema| self.forbids(*schema)) {
                 self.lack(holders, Some(name), node, &all);
+            }
+            if !holders.declares(name) {
+                let ignored = ignored_in_maps(self.reader, self.types, holders, (name, node, &all));
+                self.ignored.extend(ignored);
             }
             let mut types = holders.further_values();
             let members: Vec<_> = holders.members().filter(|one| one.name.wire == name).collect();

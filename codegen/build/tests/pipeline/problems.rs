@@ -85,6 +85,11 @@ fn codes_with_the_same_end_take_as_many_segments_as_they_need() {
         ("/card/expired, expired", None, "CardExpired Expired409"),
         ("'urn:a:option', 'https://example.com/b#option'", None, "AOption BOption"),
         ("/p/coupon/expired, /p/card/expired", Some("/p/coupon/expired"), "Expired CardExpired"),
+        (
+            "/coupon/expired, /order/expired, coupon-expired",
+            Some("/coupon/expired, /order/expired"),
+            "CouponExpired409 OrderExpired CouponDashExpired",
+        ),
     ] {
         let product = with_codes("segments", &[(409, codes)], published);
         assert!(product.diagnostics.iter().all(|found| found.code.id != "CP2908"), "{codes}");

@@ -79,7 +79,7 @@ fn long_claim(problem: &Problem) -> Claim {
 }
 
 /// Returns the name of a problem that has no rival.
-fn short_name(code: &str) -> String {
+pub(in super::super) fn short_name(code: &str) -> String {
     Scope::avoiding(&PROBLEMS).assign(&[Claim::variant(word(code))]).concat()
 }
 

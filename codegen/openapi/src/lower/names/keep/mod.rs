@@ -14,6 +14,7 @@ mod policy;
 mod types;
 
 use super::{Claim, Scope};
+use crate::lower::problem::naming::short_name;
 use counterpart_model::{
     Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem, Service,
 };
@@ -125,6 +126,15 @@ fn schemes(contract: &mut Contract, earlier: &Contract) {
 }
 
 fn problems(contract: &mut Contract, earlier: &Contract) {
+    // Snapshots don't record whether their code had long names or numbers. So if `coupon-expired`
+    // joins `/coupon/expired`, programs may use `CouponExpired` for either, and neither gets it.
+    let wanted: BTreeSet<String> = contract.problems.iter().map(|one| one.rust.clone()).collect();
+    let is_contested = |before: &Problem, current: &Problem| {
+        before.rust != current.rust
+            && wanted.contains(&before.rust)
+            && !before.rust.starts_with(&short_name(&before.code))
+    };
+
     let mut free: Vec<&Problem> = earlier.problems.iter().collect();
     let mut entries = Vec::new();
     for problem in &mut contract.problems {
@@ -133,6 +143,7 @@ fn problems(contract: &mut Contract, earlier: &Contract) {
         if let Some(before) = before {
             fields::problem(problem, before);
         }
+        let before = before.filter(|before| !is_contested(before, problem));
         let claim = Claim::variant(&problem.code);
         entries.push(Entry {
             name: &mut problem.rust,

@@ -4,8 +4,9 @@
 //! from other crates, which it reads from disk. `progenitor/` emits a progenitor-style client
 //! instead. Protos and CRDs only need a call to their emitter. `manifest/` completes `Cargo.toml`.
 //!
-//! Each of the four emitters lists its own files, so a file for every crate belongs in `generate`
-//! below. Put `Options::header` in its first comment, or it will overwrite a user's own file.
+//! Each of the four emitters lists its own files, except `openapi.json`, which `openapi.rs` adds for
+//! documents and `emit_protos` for protos. A file for every crate belongs in `generate` below. Put
+//! `Options::header` in its first comment, or it will overwrite a user's own file.
 
 mod extern_schemas;
 pub(crate) mod manifest;

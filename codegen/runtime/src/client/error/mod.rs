@@ -6,7 +6,8 @@
 //! `hint.rs` names likely mistakes, and `validation_message.rs` finds the field that a server has
 //! rejected.
 //!
-//! A new cause needs an `ErrorKind` in `cause.rs`, text in `report.rs` and a label in `../span.rs`.
+//! [`ErrorKind`] is defined in this file, and `cause.rs` and `../resume/error.rs` map failures to
+//! it. A new cause needs such a mapping, text in `report.rs` and a label in `../span.rs`.
 //! Check `../verdict.rs` too, which compiles unchanged and treats a cause without a response as
 //! final and without effect. A cause without a report gets its text and verdict in this file.
 

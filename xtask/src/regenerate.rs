@@ -245,7 +245,7 @@ mod tests {
     fn a_clone_without_symbolic_links_is_rejected() {
         let clone = std::env::temp_dir().join(format!("xtask-links-{}", std::process::id()));
         let target = root().join(LINK).read_link().unwrap();
-        write::replace(&clone.join(LINK), &target.to_string_lossy()).unwrap();
+        write::replace(&clone.join(LINK), target.to_str().unwrap()).unwrap();
 
         assert!(require_symbolic_links(&clone).unwrap_err().contains("core.symlinks=true"));
         assert_eq!(require_symbolic_links(&root()), Ok(()));

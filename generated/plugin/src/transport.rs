@@ -93,7 +93,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/Describe",
             );
@@ -117,7 +117,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/ValidateConfig",
             );
@@ -141,7 +141,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/Plan",
             );
@@ -260,7 +260,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/Outputs",
             );
@@ -284,7 +284,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/RedactedOutputs",
             );
@@ -308,7 +308,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/Status",
             );
@@ -454,7 +454,7 @@ pub mod provider_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = counterpart_grpc::__private::ClientCodec::default();
+            let codec = counterpart_grpc::__private::OneResponseCodec::default();
             let path = http::uri::PathAndQuery::from_static(
                 "/provider.v1.Provider/RefreshCredentials",
             );

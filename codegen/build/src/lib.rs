@@ -66,8 +66,8 @@
 // 2. `generate/` lints the model, calls its emitter, and completes `Cargo.toml`. `product.rs` hands
 //    the result to the caller.
 // 3. `write/` puts the files on disk. `build_script.rs` calls it for modules in `OUT_DIR`, and
-//    `workspace.rs` or the CLI for crates. Before that, `runtime_pin/` checks the crate's runtime,
-//    and `drift/` lists what has changed since the previous run.
+//    `workspace.rs` or the CLI for crates. Just before that, `drift/` lists what has changed since
+//    the previous run. `runtime_pin/` has already checked the crate's runtime, before step 1.
 //
 // The other commands share the first step, after the CLI's `source/` has found their files.
 // `versions/diff.rs` reads two versions for `diff`, `document/` reads one for `mock` and `conform`,

@@ -4,9 +4,9 @@
 //! generated crate contains a copy of its contract, so the copy on disk is compared with the one
 //! that's about to replace it. The source isn't used, because a copy differs from it.
 //!
-//! `openapi` and `proto` find the changes with the comparison behind `counterpart diff`. `advice`
-//! then decides which of them may still compile, and what the user should check. The other
-//! modules each find or refine one kind of change.
+//! `openapi` and `proto` find the changes with the comparison behind `counterpart diff`. Each is
+//! listed, unless `advice` calls it harmless or a compile error; its `ADVICE` table says what the
+//! user should check. The other modules each find or refine one kind of change.
 
 mod advice;
 mod arguments;

@@ -1,5 +1,8 @@
 //! Completes a generated `Cargo.toml`: the user's dependencies, the `[package]` table, and the
 //! changes that `cargo package` needs.
+//!
+//! `counterpart-emit` prints the defaults, such as `description`. This module overrides them with
+//! an SDK's values (`settings/sdk.rs`), and then with the user's keys (`settings/package.rs`).
 
 mod dependencies;
 mod publishing_notes;

@@ -101,7 +101,9 @@ impl Definition {
 
     /// Returns true if the type for requests leaves out a `readOnly` property.
     pub fn hides_read_only(&self) -> bool {
-        self.choices.omits_read_only && self.members().iter().any(|member| member.read_only)
+        self.choices.omits_read_only
+            && !self.choices.is_for_parameters
+            && self.members().iter().any(|member| member.read_only)
     }
 }
 

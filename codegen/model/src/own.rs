@@ -28,6 +28,7 @@ pub enum Via {
 /// The choices for the Rust type of a [`Definition`](crate::Definition), which follow from the
 /// user's options.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the choices are independent")]
 pub struct Choices {
     /// The Rust type of an alias. The target of the alias then only checks values.
     pub own: Option<Box<OwnType>>,
@@ -44,8 +45,12 @@ pub struct Choices {
     /// missing.
     pub may_omit_lists: bool,
     /// True if a server can have this type, so that requests have no fields for `readOnly`
-    /// properties. It's the only choice that lowering makes, since it affects the names of types.
+    /// properties. Lowering makes this choice and the next, since they affect the names of types.
     pub omits_read_only: bool,
+    /// True if requests only have this type in parameters, which keep `readOnly` properties.
+    pub is_for_parameters: bool,
+    /// True if the object's map comes from the user's options, and not from its schema.
+    pub has_implied_map: bool,
     /// The properties of the other direction, which the object accepts without a field.
     pub skipped: Vec<String>,
     /// The field in which a client keeps undeclared properties, only to send them back.

@@ -1,10 +1,10 @@
 //! Removes types that are not used, such as those of skipped operations. Components are always
 //! kept.
 
-use crate::references::{in_contract, in_definition};
+use crate::references::{in_contract, in_definition, with_parts};
 use crate::{Contract, Definition, Shape, Type, TypeId, Types};
 use counterpart_diagnostic::SourceId;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 impl Definition {
     /// Returns the schema's JSON pointer, after files are merged.
@@ -46,7 +46,6 @@ impl Contract {
 }
 
 fn prune(contract: &mut Contract, keeps: impl Fn(&Definition) -> bool) {
-    let mut used = BTreeSet::new();
     let mut waiting: Vec<TypeId> = contract
         .types
         .iter()
@@ -54,11 +53,7 @@ fn prune(contract: &mut Contract, keeps: impl Fn(&Definition) -> bool) {
         .map(|(id, _)| id)
         .collect();
     in_contract(contract, &mut |id| waiting.push(*id));
-    while let Some(id) = waiting.pop() {
-        if used.insert(id) {
-            in_definition(&mut contract.types.get(id).clone(), &mut |id| waiting.push(*id));
-        }
-    }
+    let mut used = with_parts(waiting, &contract.types);
     // Aliases of a used type are kept, since code can refer to any of its names.
     let is_alias_of_used = |definition: &Definition| matches!(&definition.shape, Shape::Alias(Type::Named(id)) if used.contains(id));
     let aliases = contract

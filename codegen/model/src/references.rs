@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     Additional, Assertion, Content, Contract, Definition, ErrorCase, ErrorKind, HeaderField, Media,
-    MemberSource, Operation, ParameterStyle, Policy, Problem, Shape, Type, TypeId,
+    MemberSource, Operation, ParameterStyle, Policy, Problem, Shape, Type, TypeId, Types,
 };
 
 /// The function that is called for each reference.
@@ -26,6 +26,17 @@ pub fn with_holders<'t>(
     while let Some(id) = types.pop() {
         found.insert(id);
         types.extend(holders.remove(&id).unwrap_or_default());
+    }
+    found
+}
+
+/// Returns some types, and all that they contain, directly or not.
+pub fn with_parts(mut waiting: Vec<TypeId>, types: &Types) -> BTreeSet<TypeId> {
+    let mut found = BTreeSet::new();
+    while let Some(id) = waiting.pop() {
+        if found.insert(id) {
+            in_definition(&mut types.get(id).clone(), &mut |part| waiting.push(*part));
+        }
     }
     found
 }

@@ -82,6 +82,7 @@ pub(super) fn share(contract: &Contract, mut waiting: Vec<TypeId>) -> Contract {
         }
         definition.direction = Direction { request: true, response: true };
         definition.choices.omits_read_only = true;
+        definition.choices.is_for_parameters = false;
         if let Shape::Object(object) = &mut definition.shape {
             // Lowering does the same for a type that operations use in both directions.
             for member in &mut object.members {

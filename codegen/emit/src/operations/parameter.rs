@@ -1,7 +1,7 @@
 //! Values outside of a JSON body: parameters, header fields and fields of forms.
 
 use counterpart_model::{
-    HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type, Types,
+    HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type,
 };
 
 use crate::context::scope::Scope;
@@ -26,11 +26,9 @@ pub(super) fn parameter(
         Place::Cookie => "cookie",
     };
     let mut source = format!("{place}({})", string(&parameter.name.wire));
-    let types = &scope.contract.types;
-    let received = |kind: &Kind| without_skipped(kind, &parameter.ty, types);
-    source.push_str(&kind(&received(&parameter.kind), scope));
+    source.push_str(&kind(&parameter.kind, scope));
     source.push_str(&style(&parameter.style, parameter.place, &parameter.kind));
-    source.push_str(&json_kind(parameter.json_kind.as_ref().map(received).as_ref(), scope));
+    source.push_str(&json_kind(parameter.json_kind.as_ref(), scope));
     source
         .extend(parameter.segments.iter().map(|pattern| format!(".segments({})", string(pattern))));
     let rest = operation.policy.pass_through.as_ref().map(|passing| &passing.rest);
@@ -40,7 +38,7 @@ pub(super) fn parameter(
         (".any_method()", is_rest && operation.has_any_method()),
         (".reserved()", parameter.allow_reserved),
         (".empty()", parameter.allow_empty),
-        (".nullable()", parameter.is_null_if_missing(types)),
+        (".nullable()", parameter.is_null_if_missing(&scope.contract.types)),
         (".secret()", is_secret(&parameter.ty, scope)),
     ] {
         source.push_str(if applies { call } else { "" });
@@ -67,25 +65,6 @@ pub(super) fn parameter(
     let deprecated =
         parameter.deprecated && !required && crate::context::deprecation::marks_fields(scope);
     Entry { required, deprecated, ..Entry::new(docs, left, right) }
-}
-
-/// Removes the `readOnly` properties that a handler doesn't receive. A server then refuses a write
-/// whose filter has nothing else, instead of passing it on as an empty one.
-fn without_skipped(kind: &Kind, ty: &Type, types: &Types) -> Kind {
-    let (Kind::Object(named, rest), Some(definition)) =
-        (kind, types.definition_of(types.behind(ty)))
-    else {
-        return kind.clone();
-    };
-
-    let kept = named.iter().filter(|(name, _)| !definition.choices.skipped.contains(name));
-    let named = kept.map(|(name, kind)| {
-        match definition.members().iter().find(|member| member.name.wire == *name) {
-            Some(member) => (name.clone(), without_skipped(kind, &member.ty, types)),
-            None => (name.clone(), kind.clone()),
-        }
-    });
-    Kind::Object(named.collect(), rest.clone())
 }
 
 /// The documentation of a parameter, for its field and for its argument or setter.

@@ -132,20 +132,6 @@ fn with_bodies_of_several_media_types(contract: &mut Contract, operation: &mut O
 }
 
 #[test]
-fn a_filter_does_not_declare_the_properties_that_it_skips() {
-    let code = check(|contract, operation| {
-        let shape = Shape::Object(object(vec![required("name", string())]));
-        let filter = define(contract, "Filter", shape);
-        contract.types.get_mut(filter).choices.skipped = vec!["id".to_owned()];
-        let named = ["id", "name"].map(|name| (name.to_owned(), Kind::Text));
-        let kind = Kind::Object(named.into(), None);
-        operation.parameters =
-            vec![parameter("f", Place::Query, kind, Type::Named(filter), Presence::Optional)];
-    });
-    assert!(code.contains(r#"&[("name", Kind::Text)]"#), "{code}");
-}
-
-#[test]
 fn required_nulls_and_limits_of_parts_reach_the_runtime() {
     let code = check(|contract, operation| {
         let nullable = || Type::Nullable(Box::new(string()));

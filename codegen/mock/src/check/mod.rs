@@ -59,7 +59,7 @@ impl Read for CheckedRequest {
             } else {
                 reader.optional()
             }?;
-            Checker(&visit.document).value(&parameter.ty, value);
+            Checker(&visit.document).parameter(&parameter.ty, value);
             serde_json::from_str(raw(value)?.as_raw()).ok()
         });
         let parameters = parameters.collect();

@@ -12,10 +12,20 @@ use super::rules::{DefinitionRules, size};
 use crate::document::Document;
 use crate::statics::{self, pattern};
 
+tokio::task_local! {
+    /// Set while a parameter is checked, also for the callbacks that check its parts.
+    static IN_PARAMETER: ();
+}
+
 #[derive(Clone, Copy)]
 pub(super) struct Checker<'d>(pub(super) &'d Document);
 
 impl Checker<'_> {
+    /// Like [`value`](Self::value), but `readOnly` properties count too.
+    pub(super) fn parameter(self, ty: &Type, value: Value<'_>) -> Option<()> {
+        IN_PARAMETER.sync_scope((), || self.value(ty, value))
+    }
+
     /// `ty` may be a copy; definitions are always those of the document.
     pub(super) fn value(self, ty: &Type, value: Value<'_>) -> Option<()> {
         match ty {
@@ -69,7 +79,7 @@ impl Checker<'_> {
         );
         for member in &object.members {
             let name = statics::text(&member.name.wire);
-            if member.read_only {
+            if member.read_only && IN_PARAMETER.try_with(|()| ()).is_err() {
                 members.skip(name);
             } else if let Some(found) =
                 if is_required(member) { members.require(name) } else { members.find(name) }

@@ -131,3 +131,17 @@ async fn a_closed_body_ignores_a_read_only_part() {
         assert_eq!(upload(&mock, &[part]).await, status, "{part}");
     }
 }
+
+#[tokio::test]
+async fn a_parameter_keeps_its_read_only_properties() {
+    let pet = "{ type: object, properties: { id: { type: integer, readOnly: true } } }";
+    let nested =
+        format!("{{ type: object, properties: {{ any: {{ type: array, items: {pet} }} }} }}");
+    for (schema, key) in [(pet, "filter[id]"), (&nested, "filter[any][0][id]")] {
+        let mock = accepting(&format!(
+            "parameters: [{{ name: filter, in: query, style: deepObject, schema: {schema} }}]"
+        ));
+        assert_eq!(send(&mock, &format!("DELETE /?{key}=3")).await.status, 204, "{key}");
+        assert_eq!(send(&mock, &format!("GET /?{key}=x")).await.status, 400, "{key}");
+    }
+}

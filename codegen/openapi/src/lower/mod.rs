@@ -413,6 +413,7 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<
     } else {
         contract.prune_components();
     }
+    contract.mark_parameter_types();
     let lowered = Lowered {
         contract,
         unknown_selections: Vec::new(),

@@ -70,8 +70,15 @@ fn is_skipped<'a>(
     medium: &Medium<'_, 'a>,
     property: &Property<'a>,
 ) -> bool {
-    (!lowering.options.has_no_server || lowering.options.is_for_tool)
-        && lowering.schemas.is_for_other_direction(property.schema, medium.direction)
+    if lowering.options.has_no_server && !lowering.options.is_for_tool {
+        return false;
+    }
+
+    // Several schemas in `allOf` can declare the part, and each one's keyword counts.
+    let conjuncts = medium.node.get("schema").map(|schema| lowering.conjuncts(schema));
+    let mut schemas =
+        conjuncts.into_iter().flatten().filter_map(|one| one.get("properties")?.get(property.name));
+    schemas.any(|schema| lowering.schemas.is_for_other_direction(schema, medium.direction))
 }
 
 /// Returns true if the schema of a request allows no parts but its `properties`.

@@ -15,10 +15,12 @@ use crate::print::free_name::with_suffix;
 pub(super) fn open_all(types: &mut Types) {
     let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
     for id in ids {
-        if let Shape::Object(object) = &mut types.get_mut(id).shape
+        let definition = types.get_mut(id);
+        if let Shape::Object(object) = &mut definition.shape
             && object.additional == Additional::Ignored
         {
             object.additional = Additional::Kept { field: free_field(object), values: Type::Json };
+            definition.choices.has_implied_map = true;
         }
     }
 }

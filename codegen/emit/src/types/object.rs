@@ -59,7 +59,7 @@ pub(crate) fn declare_object(
             entry.right = format!("{} => {}", entry.right, string(&value));
         }
     }
-    entries.extend(additional_properties(object, scope));
+    entries.extend(additional_properties(definition, object, scope));
     entries.extend(definition.choices.undeclared_field.as_deref().map(undeclared_properties));
 
     let fields = arguments_struct(&definition.name.rust, object, scope);
@@ -170,9 +170,17 @@ fn presence(member: &Member, scope: &Scope<'_>) -> &'static str {
 }
 
 /// Declares the map that keeps properties without a field of their own.
-fn additional_properties(object: &Object, scope: &mut Scope<'_>) -> Option<Entry> {
+fn additional_properties(
+    definition: &Definition,
+    object: &Object,
+    scope: &mut Scope<'_>,
+) -> Option<Entry> {
     let Additional::Kept { field, values } = &object.additional else { return None };
-    let decoding = decode_rest(values, scope);
+    let decoding = if definition.choices.has_implied_map {
+        "implied_rest".to_owned()
+    } else {
+        decode_rest(values, scope)
+    };
     let left = format!("pub {field}: {}", Declared::hiding(values, scope).within_map(scope));
     let entry = Entry::new(Paragraphs::sentence("Any additional properties."), left, decoding);
     Some(Entry { rest: true, ..entry })

@@ -13,6 +13,7 @@
 //! | `pins("kind" = "git")` | a property with a constant value, which has no field |
 //! | `skips("id")` | a property of the other direction, which is accepted and has no field |
 //! | `undeclared` | a client's copy of the properties without a field, which still count as dropped |
+//! | `implied_rest` | the map that `keep-undeclared-properties = true` adds |
 //! | `text(1, 2000)`, `i64(1, 1000)`, `items(0, 10)` | the least and the greatest length, value or number of items |
 //! | `value` | the field's type has its own declaration |
 //! | `_if`, `_or_null` after a function | the property may be absent, or `null` |

@@ -5,7 +5,8 @@ use super::ping::{PingError, PingRequest};
 use super::shop::next;
 use counterpart::client::{Error, ErrorKind, Tolerance, Transport, TransportFuture};
 use counterpart::message::{Read, Response};
-use counterpart::{Body, Events, UndeclaredProperties, object, responses};
+use counterpart::{Body, Events, Json, UndeclaredProperties, object, responses};
+use std::collections::BTreeMap;
 
 // A client keeps this type's undeclared properties, but they still count as undeclared.
 object! {
@@ -23,6 +24,31 @@ responses! {
 responses! {
     pub enum Many {
         200 Ok(Events<User>) = events("text/event-stream") => value,
+    }
+}
+
+object! {
+    pub struct Kept, open {
+        pub name: Option<String> = optional "name" string_if,
+        ..
+        pub additional: BTreeMap<String, Json> = implied_rest,
+    }
+}
+object! {
+    pub struct Extensible, open {
+        pub name: Option<String> = optional "name" string_if,
+        ..
+        pub additional: BTreeMap<String, Json> = rest,
+    }
+}
+responses! {
+    pub enum OneKept {
+        200 Ok(Kept) = json("application/json") => value,
+    }
+}
+responses! {
+    pub enum OneExtensible {
+        200 Ok(Extensible) = json("application/json") => value,
     }
 }
 
@@ -68,7 +94,10 @@ async fn an_error_or_an_envelope_is_no_empty_result() {
             let event = next(&mut events).await.unwrap();
             let event = event.map(|event| event.data.name).map_err(|error| format!("{error:?}"));
 
-            for outcome in [body, event] {
+            let kept = call(Reply("application/json", json.into()), tolerance).await;
+            let kept = kept.map(|OneKept::Ok(user)| user.name).map_err(|error| error.to_string());
+
+            for outcome in [body, event, kept] {
                 match (&outcome, expected) {
                     (Err(text), Err(part)) => {
                         assert!(text.contains(part) && !text.contains("tolerant = true"), "{text}");
@@ -81,4 +110,17 @@ async fn an_error_or_an_envelope_is_no_empty_result() {
             }
         }
     }
+}
+
+#[tokio::test]
+async fn a_map_holds_new_properties_and_only_a_declared_one_holds_an_error() {
+    let reply = |json: &str| Reply("application/json", json.into());
+    for json in [r#"{"new":1}"#, r#"{"name":"ada","new":1}"#] {
+        let OneKept::Ok(kept) = call(reply(json), Tolerance::Strict).await.unwrap();
+        assert!(kept.additional.keys().eq(["new"]), "{json}");
+    }
+
+    let error = reply(r#"{"error":"quota exceeded"}"#);
+    let OneExtensible::Ok(extensible) = call(error, Tolerance::Strict).await.unwrap();
+    assert!(extensible.additional.keys().eq(["error"]));
 }

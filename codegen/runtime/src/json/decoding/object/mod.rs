@@ -318,8 +318,7 @@ impl<'t> Members<'t> {
     fn look_over(&self, open: bool) {
         let tape = self.object.tape;
         self.refuse_omitted();
-        // Node 1 is the item in a list of one. Only a declared property starts a search.
-        if self.object.node <= 1 && self.count > 0 && self.those(true).next().is_none() {
+        if self.is_unmatched() {
             tape.has_unmatched_object.set(true);
         }
 
@@ -332,6 +331,12 @@ impl<'t> Members<'t> {
                 let _: Option<()> = self.object.at(key + 1).shape(&error_text::UNDECLARED);
             }
         }
+    }
+
+    /// Returns true for a whole body or event that has none of its type's properties.
+    fn is_unmatched(&self) -> bool {
+        // Node 1 is the item in a list of one. Only a declared property starts a search.
+        self.object.node <= 1 && self.count > 0 && self.those(true).next().is_none()
     }
 
     /// The names that were read, if any name occurs twice in the object.
@@ -378,6 +383,12 @@ impl<'t> Members<'t> {
         }
         self.finish();
         rest
+    }
+
+    /// Like [`rest`](Self::rest), for a map that the schema doesn't declare. If a body has nothing
+    /// else, its properties count as dropped, so that an error isn't mistaken for a result.
+    pub fn implied_rest(&mut self) -> BTreeMap<String, Json> {
+        if self.is_unmatched() { std::mem::take(&mut *self.undeclared()) } else { self.rest() }
     }
 
     /// Copies the undeclared properties without reading them. Ending the object then counts them as

@@ -25,6 +25,10 @@ paths:
       responses: {{ '200': {{ description: Added., content: {{ application/json: {medium} }} }} }}
 components: {{ schemas: {{ {schemas} }} }}"
     );
+    write(name, version, &text)
+}
+
+fn write(name: &str, version: &str, text: &str) -> PathBuf {
     let path =
         Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("one-way-{name}-{version}.yaml"));
     std::fs::write(&path, text).unwrap();
@@ -33,6 +37,33 @@ components: {{ schemas: {{ {schemas} }} }}"
 
 fn build(name: &str, schemas: &str) -> Build {
     Build::new(document(name, "1.1.0", schemas)).name("users")
+}
+
+/// A contract whose `filter` parameter holds a `User`. Its bodies are named by their schemas.
+fn filtering(user: &str, [request, response]: [&str; 2]) -> Build {
+    let schema = |name: &str| format!("{{ $ref: '#/components/schemas/{name}' }}");
+    let content = |name| format!("content: {{ application/json: {{ schema: {} }} }}", schema(name));
+    let text = format!(
+        "openapi: 3.1.0
+info: {{ title: Users, version: 1.0.0 }}
+paths:
+  /users:
+    post:
+      operationId: add
+      parameters: [{{ name: filter, in: query, style: deepObject, schema: {} }}]
+      requestBody: {{ {} }}
+      responses: {{ '200': {{ description: Added., {} }} }}
+components:
+  schemas:
+    Text: {{ type: string }}
+    Filter: {{ type: object, properties: {{ user: {} }} }}
+    User: {{ type: object, {user} }}",
+        schema("Filter"),
+        content(request),
+        content(response),
+        schema("User"),
+    );
+    Build::new(write("filter", "1.0.0", &text)).name("users")
 }
 
 fn generate(build: &Build) -> Product {
@@ -62,6 +93,37 @@ fn only_a_client_has_read_only_fields_in_requests() {
         structs(&build.sides(Sides::Client), "types.rs"),
         "| User, open name admin additional"
     );
+}
+
+#[test]
+fn a_parameter_keeps_read_only_properties() {
+    const WHOLE: &str = "| User, open name admin";
+    const REQUEST: &str = r#"| UserRequest, open, skips("admin") name"#;
+    const PARAMETER: &str = "| UserParameter, open name admin";
+    let required = format!("{USER}, required: [admin]");
+    let rows: [(&str, _, &str, &[&str]); 7] = [
+        (USER, ["Text", "Text"], "User", &[WHOLE]),
+        (USER, ["Text", "User"], "User", &[WHOLE]),
+        (USER, ["User", "User"], "User", &[WHOLE, REQUEST]),
+        (USER, ["User", "Filter"], "User", &[WHOLE, REQUEST]),
+        (
+            USER,
+            ["User", "Text"],
+            "UserParameter",
+            &[r#"| User, open, skips("admin") name"#, PARAMETER],
+        ),
+        (&required, ["Text", "User"], "UserRequest", &[WHOLE, "| UserRequest, open name admin"]),
+        (&required, ["User", "User"], "UserParameter", &[WHOLE, REQUEST, PARAMETER]),
+    ];
+    for (user, bodies, filter, expected) in rows {
+        let build = filtering(user, bodies);
+        let expected = format!("| Filter, open user {}", expected.join(" "));
+        assert_eq!(structs(&build, "types.rs"), expected, "{user} {bodies:?}");
+
+        let files = generate(&build).files;
+        let types = &files.iter().find(|one| one.path == "types.rs").unwrap().text;
+        assert!(types.contains(&format!("pub user: Option<{filter}>")), "{types}");
+    }
 }
 
 #[test]
@@ -111,6 +173,14 @@ fn a_handler_gets_no_read_only_part() {
 }
 
 #[test]
+fn a_part_stays_read_only_if_it_is_declared_again() {
+    let again = "properties: { admin: { type: boolean } }";
+    let build = build("twice-parts", &format!("User: {{ allOf: [{{ {USER} }}, {{ {again} }}] }}"));
+    let operations = structs(&build, "operations.rs");
+    assert!(operations.contains("name") && !operations.contains("admin"), "{operations}");
+}
+
+#[test]
 fn a_closed_body_skips_a_read_only_part() {
     let build = build("closed-parts", &format!("User: {{ {USER}, additionalProperties: false }}"));
     let operations = structs(&build, "operations.rs");
@@ -156,6 +226,29 @@ fn a_server_has_no_map_that_would_hold_a_one_way_property_of_a_condition() {
 }
 
 #[test]
+fn a_server_has_no_bare_object_with_a_one_way_property_of_a_condition() {
+    for keyword in ["readOnly", "writeOnly"] {
+        let pin = format!("properties: {{ pin: {{ {keyword}: true }} }}");
+        let condition = format!("if: {{ required: [name] }}, then: {{ {pin} }}");
+        for user in [
+            format!("type: object, {condition}"),
+            format!("type: [object, 'null'], {condition}"),
+            format!("properties: {{ inline: {{ type: object, {condition} }} }}"),
+            condition.clone(),
+        ] {
+            let build = build("bare", &format!("User: {{ {user} }}"));
+            let product = generate(&build);
+            assert!(product.has_errors(), "{user}");
+            assert!(product.diagnostics.iter().any(|found| found.code.id == "CP1171"), "{user}");
+            assert!(!generate(&build.sides(Sides::Client)).has_errors(), "{user}");
+        }
+
+        let repaired = format!("User: {{ type: object, {pin}, {condition} }}");
+        assert!(!generate(&build("bare", &repaired)).has_errors(), "{keyword}");
+    }
+}
+
+#[test]
 fn a_keyword_without_effect_only_stops_the_current_version_of_a_server() {
     let mixed = "User: { properties: { pin: { anyOf: [{ type: string, writeOnly: true }, { type: integer }] } } }";
     assert!(generate(&build("mixed", mixed)).has_errors());
@@ -165,4 +258,16 @@ fn a_keyword_without_effect_only_stops_the_current_version_of_a_server() {
     let build = build("mixed", &fixed).published(vec![document("mixed", "1.0.0", mixed)]);
     let product = generate(&build);
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
+}
+
+#[test]
+fn only_a_map_that_the_schema_declares_may_hold_a_failure() {
+    for (keywords, decoder) in
+        [("", "= implied_rest,"), (", additionalProperties: true", "= rest,")]
+    {
+        let build = build("implied", &format!("User: {{ {USER}{keywords} }}"));
+        let files = generate(&build.sides(Sides::Client).keep_undeclared_properties()).files;
+        let types = &files.iter().find(|one| one.path == "types.rs").unwrap().text;
+        assert!(types.contains(decoder), "{types}");
+    }
 }

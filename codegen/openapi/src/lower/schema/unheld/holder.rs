@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 pub(super) struct Holders<'t> {
     pub(super) structs: Vec<(&'t Object, &'t Origin)>,
     pub(super) others: Vec<&'t Type>,
+    /// The schemas that keep every property in a map, or as free-form JSON.
+    pub(super) maps: Vec<&'t Origin>,
     /// Properties that need no field, such as a discriminator.
     pub(super) implied: Vec<&'t str>,
 }
@@ -102,7 +104,11 @@ impl<'t> Holders<'t> {
                 union.variants.iter().map(|variant| &variant.ty).collect()
             }
             Shape::Untagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
-            Shape::Alias(ty) | Shape::Newtype(ty) => vec![ty],
+            Shape::Alias(ty) | Shape::Newtype(ty) => {
+                let inner = if let Type::Nullable(inner) = ty { &**inner } else { ty };
+                self.maps.extend(matches!(inner, Type::Map(_) | Type::Json).then_some(origin));
+                vec![ty]
+            }
             Shape::Enum(_) => Vec::new(),
         }
     }

@@ -87,13 +87,12 @@ pub(super) fn ignored_in_maps<'a>(
         let Some(place) = place else { continue };
         let diagnostic = warning(name, property, keyword, place)
             .help(format!("also list it in the object's own `properties`, with `{keyword}: true`"));
-        for &(object, origin) in &holders.structs {
-            if matches!(object.additional, Additional::Kept { .. }) {
-                let owners = types.iter().filter(|(_, definition)| definition.origin == *origin);
-                for (owner, _) in owners {
-                    let diagnostic = diagnostic.clone();
-                    ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
-                }
+        let structs = holders.structs.iter();
+        let keeping = structs.filter(|(one, _)| matches!(one.additional, Additional::Kept { .. }));
+        for origin in keeping.map(|(_, origin)| origin).chain(&holders.maps) {
+            for (owner, _) in types.iter().filter(|(_, definition)| definition.origin == **origin) {
+                let diagnostic = diagnostic.clone();
+                ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
             }
         }
     }

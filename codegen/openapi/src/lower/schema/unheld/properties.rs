@@ -188,7 +188,8 @@ impl<'a, 't> Comparison<'a, 't, '_> {
         let open = holders.structs.iter().filter(|(one, _)| is_open(one));
         for &(object, origin) in open {
             let implied = holders.implied.clone();
-            let variant = Holders { structs: vec![(object, origin)], others: Vec::new(), implied };
+            let variant =
+                Holders { structs: vec![(object, origin)], implied, ..Holders::default() };
             for (owner, keyword) in &facts.asserted {
                 let condition = owner.get("if").filter(|_| *keyword == Keyword::If);
                 if let Some(holds) = condition.and_then(|one| self.verdict(one, object)) {

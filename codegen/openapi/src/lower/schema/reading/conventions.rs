@@ -124,25 +124,30 @@ impl<'a> SchemaReader<'a> {
 
     /// Corrects the `type` of a schema whose `format` implies another one.
     pub(super) fn read_type_from_format(&self, schema: Node<'a>, facts: &mut Facts<'a>) {
-        let Some(format) = facts.formats.first().and_then(|format| format.as_str()) else { return };
-        if self.is_literal || self.format_types.contains_key(format) {
-            return;
-        }
+        self.exclude_fractions(facts);
 
-        match format {
-            // An `f64` would round large values.
-            "int64" | "uint64" if facts.typed => {
-                facts.types = facts.types.without(TypeSet::FRACTION);
+        // Kubernetes reads `6443` as a port's number, and `"6443"` as its name.
+        let has_types = facts.typed || !facts.unions.is_empty();
+        if has_types && self.built_in_format(facts) == Some("int-or-string") {
+            facts.formats.clear();
+            if facts.types.meets(TypeSet::STRING) && !has_place_for_integers(schema) {
+                facts.types = facts.types.with(TypeSet::INTEGER);
             }
-            // Kubernetes reads `6443` as a port's number, and `"6443"` as its name.
-            "int-or-string" if facts.typed || !facts.unions.is_empty() => {
-                facts.formats.clear();
-                if facts.types.meets(TypeSet::STRING) && !has_place_for_integers(schema) {
-                    facts.types = facts.types.with(TypeSet::INTEGER);
-                }
-            }
-            _ => {}
         }
+    }
+
+    /// Makes a `number` with a 64-bit integer format an integer, since an `f64` would round large
+    /// values. The type and the format can come from different schemas in `allOf`.
+    pub(super) fn exclude_fractions(&self, facts: &mut Facts<'a>) {
+        if facts.typed && matches!(self.built_in_format(facts), Some("int64" | "uint64")) {
+            facts.types = facts.types.without(TypeSet::FRACTION);
+        }
+    }
+
+    /// Returns the `format`, unless the user has chosen its type or it mustn't affect `type`.
+    fn built_in_format(&self, facts: &Facts<'a>) -> Option<&'a str> {
+        let format = facts.formats.first()?.as_str()?;
+        (!self.is_literal && !self.format_types.contains_key(format)).then_some(format)
     }
 }
 

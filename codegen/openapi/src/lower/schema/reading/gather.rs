@@ -65,6 +65,7 @@ impl<'a> SchemaReader<'a> {
         let before = possible(facts) && possible(other);
         let first = facts.place();
         facts.absorb(other);
+        self.exclude_fractions(facts);
         if before && !possible(facts) {
             self.report_conflict(place, first);
         }

@@ -288,13 +288,15 @@ impl<'a> SchemaReader<'a> {
         if !facts.typed || facts.effective().kinds().count() != 1 {
             return;
         }
-        // With a list of types, the keywords may be meant for another one.
+        // With a list of types or `int-or-string`, the keywords may be meant for another one.
         let sources = facts.sources.iter().filter(|source| {
-            source.get("type").is_none_or(|types| {
-                types.items().filter(|name| name.as_str() != Some("null")).count() < 2
-            })
+            let format = source.get("format").and_then(Node::as_str);
+            let types = source.get("type").into_iter().flat_map(Node::items);
+            types.filter(|name| name.as_str() != Some("null")).count() < 2
+                && (self.is_literal || format != Some("int-or-string"))
         });
-        for member in sources.flat_map(|source| source.members()) {
+        let sources: Vec<_> = sources.collect();
+        for member in sources.into_iter().flat_map(|source| source.members()) {
             let restricted = Keyword::named(member.name).and_then(Keyword::restricts);
             if restricted.is_none_or(|types| types.meets(kind)) {
                 continue;

@@ -67,6 +67,28 @@ fn numbers_keep_their_digits_and_their_kind() {
 }
 
 #[test]
+fn an_integer_format_applies_to_a_number_in_all_of() {
+    let schemas = "
+        Number: { type: number }
+        Values:
+          properties:
+            beside: { allOf: [{ type: number }], format: int64 }
+            inside: { allOf: [{ type: number }, { format: uint64 }] }
+            referenced: { allOf: [{ $ref: '#/components/schemas/Number' }], format: int64 }
+    ";
+    let lowered = lower(schemas);
+    for line in ["Number: alias f64", "beside?: i64", "inside?: u64", "referenced?: i64"] {
+        assert!(lowered.contains(line), "{line}\n{lowered}");
+    }
+}
+
+#[test]
+fn int_or_string_takes_the_keywords_of_both_types() {
+    let lowered = lower("Port: { type: string, format: int-or-string, pattern: '^a', minimum: 1 }");
+    assert!(!lowered.contains("CP1108") && lowered.contains("Integer: "), "{lowered}");
+}
+
+#[test]
 fn progenitor_reads_them_literally() {
     let lowered = lower_for_progenitor(NUMBERS);
     for field in ["amount?: f32", "id?: f64", "port?: string"] {

@@ -9,7 +9,7 @@ use crate::message::cookies::keeping_cookies;
 use crate::message::draft::add;
 use crate::message::percent::{Keep, is_cookie_octet, push};
 use base64::Engine;
-use http::header::AUTHORIZATION;
+use http::header::{AUTHORIZATION, COOKIE};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -144,6 +144,7 @@ impl Credential {
                     tokens,
                     scopes_by_request: None,
                     sent: String::new(),
+                    call_cookies: Vec::new(),
                 },
                 OAuth2Flows::default(),
             ),
@@ -221,6 +222,8 @@ pub(super) struct RenewableHeader {
     scopes_by_request: Option<&'static [(&'static str, Scopes)]>,
     /// The token of the previous attempt.
     sent: String,
+    /// The call's own `Cookie` headers, which win over a token's cookies with the same names.
+    call_cookies: Vec<HeaderValue>,
 }
 
 impl RenewableHeader {
@@ -247,12 +250,23 @@ impl RenewableHeader {
         self.tokens.discard(&self.sent);
     }
 
+    /// Takes note of a header that is set for one call. Returns false if it replaces this one.
+    pub(super) fn coexists_with(&mut self, name: &HeaderName, value: &HeaderValue) -> bool {
+        if self.name == COOKIE && name == COOKIE {
+            self.call_cookies.push(value.clone());
+            return true;
+        }
+        self.name != name
+    }
+
     /// Sets the header field of a request.
     pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Cause> {
         self.sent = self.tokens.token().await.map_err(Cause::Transport)?;
         let value = sensitive(&self.name, &format!("{}{}", self.prefix, self.sent));
         let value = value.map_err(|fault| Cause::InvalidRequest(vec![fault]))?;
-        keeping_cookies(headers, |headers| drop(headers.insert(&self.name, value)));
+        for value in [value].into_iter().chain(self.call_cookies.iter().cloned()) {
+            keeping_cookies(headers, |headers| drop(headers.insert(&self.name, value)));
+        }
         Ok(())
     }
 }

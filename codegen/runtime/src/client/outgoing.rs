@@ -85,7 +85,9 @@ impl Outgoing {
         self.uri = uri.map_err(|_| vec![INVALID_TARGET.to_owned()])?;
         self.method = head.method;
 
-        self.tokens.retain(|token| !head.headers.contains_key(&token.name));
+        self.tokens.retain_mut(|token| {
+            head.headers.iter().all(|(name, value)| token.coexists_with(name, value))
+        });
         keeping_cookies(&mut self.headers, |headers| headers.extend(head.headers));
         Ok(self)
     }
@@ -105,8 +107,7 @@ impl Outgoing {
     }
 
     pub(super) fn set_header(&mut self, name: HeaderName, value: HeaderValue) {
-        // a credential that is set for one call replaces that of the client
-        self.tokens.retain(|token| token.name != name);
+        self.tokens.retain_mut(|token| token.coexists_with(&name, &value));
         keeping_cookies(&mut self.headers, |headers| drop(headers.insert(name, value)));
     }
 

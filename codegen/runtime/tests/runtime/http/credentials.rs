@@ -231,6 +231,20 @@ async fn cookies_from_all_sources_are_merged() {
 }
 
 #[tokio::test]
+async fn a_calls_cookies_are_merged_with_a_renewable_cookie_header() {
+    let double = TestDouble::default();
+    double.respond::<Session>(204, &());
+    let source =
+        TokenSource::renewable(|| async { Ok::<_, &str>(AccessToken::new("sid=key; region=eu")) });
+    let client =
+        Client::new(double.clone()).with_scheme("session", Credential::header("cookie", source));
+    client.call(Session { note: None }).with_header("cookie", "region=us; trace=1").await.unwrap();
+
+    let requests = double.requests::<Session>();
+    assert_eq!(requests[0].headers()["cookie"], "sid=key; region=us; trace=1");
+}
+
+#[tokio::test]
 async fn other_cookies_do_not_log_a_user_out() {
     for (cookies, status) in [
         (&b"sid=100%; other=K\xf6ln; note=100%"[..], 204),

@@ -14,7 +14,6 @@ pub(crate) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
 use crate::Validator;
-use crate::hints::Hints;
 use crate::wire::{is_valid_text, typed};
 
 /// The inputs of an operation for one media type of its request body. Parameters come first.
@@ -48,13 +47,11 @@ pub(crate) enum Carrier<'c> {
 impl<'c> Layout<'c> {
     /// A layout for each media type that can be written, JSON first. Empty if there is none for a
     /// required body.
-    pub(crate) fn all(operation: &'c Operation, hints: &Hints) -> Vec<Rc<Self>> {
+    pub(crate) fn all(operation: &'c Operation) -> Vec<Rc<Self>> {
         let mut media: Vec<&Media> = operation.body.iter().flat_map(|body| &body.media).collect();
         media.sort_by_key(|media| !matches!(media.content, Content::Json(_)));
-        let mut layouts: Vec<Self> = media
-            .into_iter()
-            .filter_map(|media| Self::with_body(operation, media, hints))
-            .collect();
+        let mut layouts: Vec<Self> =
+            media.into_iter().filter_map(|media| Self::with_body(operation, media)).collect();
         if layouts.is_empty() && !operation.body.as_ref().is_some_and(|body| body.required) {
             layouts.push(Self::without_body(operation));
         }
@@ -88,7 +85,7 @@ impl<'c> Layout<'c> {
         Self { operation, media: None, inputs, path }
     }
 
-    fn with_body(operation: &'c Operation, media: &'c Media, hints: &Hints) -> Option<Self> {
+    fn with_body(operation: &'c Operation, media: &'c Media) -> Option<Self> {
         let body = operation.body.as_ref()?;
         let mut layout = Self::without_body(operation);
         layout.media = Some(media);
@@ -104,8 +101,7 @@ impl<'c> Layout<'c> {
             });
             return Some(layout);
         };
-        for part in parts.iter().filter(|part| !hints.is_read_only_part(&body.origin, media, part))
-        {
+        for part in parts {
             let is_required = part.presence == Presence::Required;
             let ty = match content_type(&part.content) {
                 Some(ty) if part.repeated => array_of(ty, part.min_items, part.max_items),

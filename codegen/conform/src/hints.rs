@@ -7,9 +7,7 @@ use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_formats::media_type::lowercase_essence;
-use counterpart_model::{
-    Contract, Media, Member, Node as ModelNode, Operation, Origin, Part, Shape, TypeId,
-};
+use counterpart_model::{Contract, Member, Node as ModelNode, Operation, Origin, Shape, TypeId};
 use counterpart_openapi::node_at;
 use counterpart_values::json::constant;
 use counterpart_values::numerals::is_number_format;
@@ -25,7 +23,6 @@ pub struct Hints {
     /// By the position of a parameter, a request body or a property.
     examples: HashMap<Span, Vec<Value>>,
     read_only: HashSet<Span>,
-    read_only_parts: HashSet<PartKey>,
     /// The names of the strings that have the format of a number. Each comes with the position
     /// of an operation whose request has it.
     numerals: HashSet<(Span, String)>,
@@ -39,10 +36,6 @@ pub struct Hints {
     /// `None` for protos.
     pub(crate) texts: Option<crate::overlay::Texts>,
 }
-
-/// The position of a request body, one of its media types, and a property of that. The parts of a
-/// multipart body have no position in the model.
-type PartKey = (Span, String, String);
 
 /// An entry of `links`.
 #[derive(Debug, Clone)]
@@ -81,12 +74,9 @@ impl Hints {
                     hints.numerals.insert((operation.origin.span, name.to_owned()));
                 }
             }
-            for (part, schema) in reader.parts(operation) {
+            for (name, schema) in reader.parts(operation) {
                 if reader.is_numeral(schema) {
-                    hints.numerals.insert((operation.origin.span, part.2.clone()));
-                }
-                if reader.is_read_only(schema) {
-                    hints.read_only_parts.insert(part);
+                    hints.numerals.insert((operation.origin.span, name.to_owned()));
                 }
             }
             hints.links.extend(reader.links(source, operation));
@@ -156,11 +146,6 @@ impl Hints {
     pub(crate) fn is_read_only(&self, property: &Origin) -> bool {
         self.read_only.contains(&property.span)
     }
-
-    pub(crate) fn is_read_only_part(&self, body: &Origin, media: &Media, part: &Part) -> bool {
-        let key = (body.span, lowercase_essence(&media.media_type), part.name.wire.clone());
-        self.read_only_parts.contains(&key)
-    }
 }
 
 struct Reader<'r, 'w> {
@@ -219,7 +204,7 @@ impl<'w> Reader<'_, 'w> {
     }
 
     /// The parts of the multipart bodies of an operation, with their schemas.
-    fn parts(&self, operation: &Operation) -> Vec<(PartKey, Node<'w>)> {
+    fn parts(&self, operation: &Operation) -> Vec<(&'w str, Node<'w>)> {
         let Some(body) = &operation.body else { return Vec::new() };
         let content = node_at(self.resolver.workspace(), &body.origin)
             .and_then(|node| self.follow(node)?.get("content"));
@@ -230,11 +215,7 @@ impl<'w> Reader<'_, 'w> {
             let schema = media.value.get("schema").filter(|_| media_type.starts_with("multipart/"));
             let conjuncts = schema.into_iter().flat_map(|schema| self.conjuncts(schema));
             let properties = conjuncts.filter_map(|one| one.get("properties"));
-
-            for property in properties.flat_map(Node::members) {
-                let key = (body.origin.span, media_type.clone(), property.name.to_owned());
-                parts.push((key, property.value));
-            }
+            parts.extend(properties.flat_map(Node::members).map(|one| (one.name, one.value)));
         }
         parts
     }

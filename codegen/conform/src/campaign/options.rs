@@ -201,7 +201,7 @@ impl Plan {
             "it may modify data"
         } else if self.withholds_read(operation) {
             "its name suggests that it deletes data; allow it with `--overwrite`"
-        } else if Layout::all(operation, &self.hints).is_empty() {
+        } else if Layout::all(operation).is_empty() {
             let media_type = &operation.body.as_ref()?.media.first()?.media_type;
             return Some(format!("generating `{media_type}` request bodies isn't supported"));
         } else {

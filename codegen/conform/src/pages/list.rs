@@ -139,7 +139,7 @@ fn first_request<'c>(
 ) -> Result<Draft<'c>, String> {
     let named = &settings.options.values;
     let unknown = "failed to generate a valid request; pass the required values with `--value`";
-    let layout = Layout::all(operation, &settings.hints).into_iter().next().ok_or(unknown)?;
+    let layout = Layout::all(operation).into_iter().next().ok_or(unknown)?;
 
     // An invented id would only find nothing.
     let lacks_value = |input: &&Input<'_>| {

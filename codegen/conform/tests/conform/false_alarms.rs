@@ -32,8 +32,9 @@ fn read_only_parts_are_left_out() {
         "title": { "type": "string" },
     });
     let schema = object(&properties, &["id", "owner", "title"]);
+    let again = json!({ "properties": { "id": { "type": "integer" } } });
 
-    for schema in [json!({ "allOf": [schema] }), schema] {
+    for schema in [json!({ "allOf": [schema, again] }), schema] {
         let mut post = operation(200);
         post["requestBody"] = body("multipart/form-data", &schema);
         let report = check_post(&post, |request| {

@@ -133,7 +133,7 @@ impl<'c> Knowledge<'c> {
             template: template(operation),
             skip: plan.reason_to_skip(operation),
             target: Target::new(&resources, operation),
-            layouts: Layout::all(operation, &plan.hints),
+            layouts: Layout::all(operation),
             baseline: None,
             attempts: 0,
             roles: HashMap::new(),

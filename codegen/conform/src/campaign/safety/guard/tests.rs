@@ -100,7 +100,7 @@ fn request<'c>(
 ) -> (OperationIndex, Probe<'c>) {
     let at =
         known.operations.indices().find(|at| title(known.operation(*at)) == operation).unwrap();
-    let layout = Layout::all(known.operations[at].operation, &known.plan.hints).remove(0);
+    let layout = Layout::all(known.operations[at].operation).remove(0);
     let values = layout.inputs.iter().map(|input| values.get(input.name).cloned()).collect();
     (at, Probe::valid(Draft { layout, values, named_ids: Vec::new() }, ""))
 }

@@ -113,6 +113,7 @@ impl Topic {
     pub(super) const TYPE: Self = Self::Keyword(Keyword::Type);
     pub(super) const ENUM: Self = Self::Keyword(Keyword::Enum);
     pub(super) const RUST_VARIANT: Self = Self::Other(Cow::Borrowed("Rust variant"));
+    pub(super) const STRING_ENCODING: Self = Self::Other(Cow::Borrowed("encoding of strings"));
 
     /// The remark with the Rust variant for an `enum` value, which is given as JSON.
     pub(super) fn rust_name_of(value: &str) -> Self {

@@ -168,6 +168,10 @@ fn whole(topic: &Topic, fact: &Fact, verb: Verb) -> Option<Difference> {
                 Wording::State(format!("is {time} limited to int32")),
             ))
         }
+        Fact::Values(_) if *topic == Topic::STRING_ENCODING => {
+            let text = format!("strings are {time} encoded as {}", list(&values));
+            Some(one_sided(topic, verb, &values, Wording::Clause(text)))
+        }
         Fact::Values(_) | Fact::Spelled(_) => listed(topic, &values, verb),
         Fact::State => {
             Some(one_sided(topic, verb, &[], Wording::State(format!("is {time} {topic}"))))

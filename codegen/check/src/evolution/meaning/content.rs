@@ -106,7 +106,7 @@ impl<'c> Builder<'c, '_> {
                 content.value(Topic::Content, Some("server-sent events that end with `[DONE]`"));
             }
             if *has_quoted_strings {
-                content.value("encoding of strings", Some("JSON"));
+                content.value(Topic::STRING_ENCODING, Some("JSON"));
             }
             if *refuses_other_parts {
                 content.value(Topic::Content, Some("multipart without other parts"));

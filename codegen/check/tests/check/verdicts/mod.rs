@@ -159,9 +159,10 @@ paths:
             )
         });
 
-    for report in [compare(&text, &json), compare(&json, &text)] {
+    for (report, time) in [(compare(&text, &json), "now"), (compare(&json, &text), "no longer")] {
         let lines = report.changes.iter().map(line).collect::<Vec<_>>().join("\n");
-        assert!(lines.contains("[callers") && lines.contains("encoding of strings"), "{lines}");
+        let sentence = format!("strings are {time} encoded as JSON");
+        assert!(lines.contains("[callers") && lines.contains(&sentence), "{lines}");
     }
 }
 

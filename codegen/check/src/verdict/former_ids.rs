@@ -123,7 +123,8 @@ impl Change {
         // an unsigned integer lowers its maximum. A copy of a schema has its edit at another place.
         if same.is_empty() {
             same.extend(unmatched.iter().copied().filter(|other| {
-                self.shares_place(other) || self.is_related(other) && other.values == self.values
+                let is_same_edit = self.is_related(other) && other.values == self.values;
+                self.shares_place(other) || is_same_edit && self.shares_last_step(other)
             }));
         }
         same
@@ -138,6 +139,16 @@ impl Change {
         };
         self.shares_operation(earlier)
             && self.trails.iter().any(|own| earlier.trails.iter().any(|other| overlap(own, other)))
+    }
+
+    /// Returns false if the edits are in differently named parts, such as two properties.
+    fn shares_last_step(&self, earlier: &Self) -> bool {
+        let agree = |own: &[Waypoint], other: &[Waypoint]| match (own, other) {
+            // A trail starts with a schema, whose name may differ, and ends with the edit.
+            ([_, .., own, _], [_, .., other, _]) => own.key == other.key,
+            _ => true,
+        };
+        self.trails.iter().any(|own| earlier.trails.iter().any(|other| agree(own, other)))
     }
 
     /// Returns true if an unmerged change leads to the same edit. That reading has fewer

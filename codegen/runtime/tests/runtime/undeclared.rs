@@ -42,7 +42,7 @@ object! {
 
 object! {
     pub struct Fax, open {
-        pub fax: Option<String> = optional "fax" string_if,
+        pub number: Option<String> = optional "fax" string_if,
         pub reply: Option<Mail> = optional "reply" value_if,
         ..
         pub additional: UndeclaredProperties = undeclared,
@@ -128,7 +128,7 @@ fn no_variant_keeps_a_stale_copy_of_what_another_one_declares() {
     for variant in variants {
         match variant {
             Contact::Mail(mail) => mail.mail = None,
-            Contact::Fax(fax) => fax.fax = Some("changed".to_owned()),
+            Contact::Fax(fax) => fax.number = Some("changed".to_owned()),
             Contact::Several(_) => panic!("the variants are nested"),
         }
     }

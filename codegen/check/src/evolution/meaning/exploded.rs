@@ -30,13 +30,12 @@ impl<'c> Builder<'c, '_> {
         if !is_exploded || !self.is_for_verdicts() {
             return None;
         }
-        let object = match (group(&self.contract.types, &parameter.ty)?, &parameter.presence) {
-            (Group::Properties(object), Presence::Required | Presence::Optional) => object,
-            _ => {
-                let mut node = self.property_of(parameter, [OTHERS; 2], &parameter.ty);
-                schema::presence(&mut node, &parameter.presence);
-                return Some(vec![(OTHERS.to_owned(), self.graph.add(node))]);
-            }
+        let (Group::Properties(object), Presence::Required | Presence::Optional) =
+            (group(&self.contract.types, &parameter.ty)?, &parameter.presence)
+        else {
+            let mut node = self.property_of(parameter, [OTHERS; 2], &parameter.ty);
+            schema::presence(&mut node, &parameter.presence);
+            return Some(vec![(OTHERS.to_owned(), self.graph.add(node))]);
         };
 
         let is_optional = parameter.presence == Presence::Optional;

@@ -195,8 +195,8 @@ async fn an_unsafe_method_needs_a_property_of_its_required_object() {
         ("", missing.clone()),
         ("onwer=a", missing.clone()),
         ("filter=", missing.clone()),
-        ("filter=%7B%7D", missing.clone()),
-        ("filter[onwer]=a", missing),
+        ("filter=%7B%7D", missing),
+        ("filter[onwer]=a", json!("`filter` has none of the declared properties")),
         ("filter=a", json!("must be an object")),
     ];
     let request =

@@ -1,4 +1,4 @@
-//! The OpenAPI document of protos.
+//! The routes of protos, and their OpenAPI document.
 
 use std::path::Path;
 
@@ -21,4 +21,22 @@ fn the_rules_of_a_variable_with_several_segments_are_described() {
         .unwrap();
     let expected = r"A segment of the field `name`.\n\nThe server checks the whole field:\n\n- `` string.max_len 20 ``";
     assert!(text.contains(expected) && !text.contains("maxLength"), "{text}");
+}
+
+#[test]
+fn a_method_is_only_a_read_if_all_of_its_routes_are() {
+    let proto = "syntax = 'proto3'; import 'google/api/annotations.proto'; message Item {}
+    service Shop {
+      rpc Look(Item) returns (Item) { option (google.api.http) = { get: '/a' additional_bindings { get: '/b' } }; }
+      rpc Both(Item) returns (Item) { option (google.api.http) = { post: '/c' additional_bindings { get: '/c' } }; }
+    }";
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-reads");
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join("shop.proto"), proto).unwrap();
+    let imports = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/toolkit/protos");
+    let build = Build::new(folder.join("shop.proto")).include(&folder).include(&imports);
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
+
+    let code: String = product.files.iter().map(|file| file.text.as_str()).collect();
+    assert!(code.contains("=> unary_read look ") && code.contains("=> unary both "), "{code}");
 }

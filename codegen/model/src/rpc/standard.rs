@@ -48,8 +48,9 @@ pub struct StandardMethod {
 impl StandardMethod {
     /// Returns true if the contract says that the method changes nothing.
     pub fn is_read(&self) -> bool {
-        self.idempotency == Idempotency::NoSideEffects
-            || self.bindings.iter().any(|binding| binding.http_method == "GET")
+        let has_only_gets = !self.bindings.is_empty()
+            && self.bindings.iter().all(|binding| binding.http_method == "GET");
+        has_only_gets || self.idempotency == Idempotency::NoSideEffects
     }
 }
 

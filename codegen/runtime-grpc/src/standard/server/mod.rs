@@ -75,7 +75,7 @@ pub trait Routes: Send + Sync + 'static {
 /// These handlers are dropped at once instead:
 ///
 /// - those of streaming methods
-/// - those of methods with a `GET` route, or with the `NO_SIDE_EFFECTS` idempotency level
+/// - those of methods with only `GET` routes, or with the `NO_SIDE_EFFECTS` idempotency level
 /// - those that have called [`Call::cancel_when_abandoned`]
 pub struct Server<R> {
     routes: Arc<R>,

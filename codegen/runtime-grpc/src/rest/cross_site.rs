@@ -12,7 +12,7 @@ use super::routes::Route;
 
 static SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
-/// Returns true for a `POST` that another site could have sent with the user's cookies.
+/// Returns true for a `POST` that another site could have sent with the user's credentials.
 ///
 /// Other methods that write need a preflight, and so does JSON. An `HttpBody` has any media type.
 pub(super) fn is_form_post(request: &Request<Body>, route: &Route) -> bool {
@@ -20,13 +20,23 @@ pub(super) fn is_form_post(request: &Request<Body>, route: &Route) -> bool {
     request.method() == Method::POST
         // Scanning a few headers is cheaper than hashing this name.
         && headers.iter().any(|(name, value)| name == SEC_FETCH_SITE && value == "cross-site")
-        && headers.contains_key(header::COOKIE)
+        && has_automatic_credentials(headers)
         && !is_json(&media_type(headers))
         && !route.body.as_ref().is_some_and(|body| body.is_raw(&route.method.input()))
 }
 
+/// Browsers attach cookies by themselves, and schemes such as Basic, Digest and Negotiate. Only a
+/// script can add a bearer token, which takes a preflight.
+fn has_automatic_credentials(headers: &HeaderMap) -> bool {
+    let is_bearer =
+        |value: &[u8]| value.get(..7).is_some_and(|start| start.eq_ignore_ascii_case(b"bearer "));
+    headers.contains_key(header::COOKIE)
+        || headers.get_all(header::AUTHORIZATION).iter().any(|value| !is_bearer(value.as_bytes()))
+}
+
 pub(super) fn refusal(connect: Option<&ConnectCall>) -> Response<Body> {
-    let message = "expected the media type `application/json` in a cross-site request with cookies";
+    let message =
+        "expected the media type `application/json` in a cross-site request with credentials";
     let mut response = error::refusal(&Status::invalid_argument(message), connect);
     *response.status_mut() = StatusCode::UNSUPPORTED_MEDIA_TYPE;
     response

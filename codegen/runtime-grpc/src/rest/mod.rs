@@ -22,7 +22,7 @@
 //! | Connect, with [`accept_connect`](RestLayer::accept_connect) | Calls the method |
 //! | Matches a binding | Calls the method, or 400 if input would be [dropped](#rejected-input) |
 //! | Matches a binding's path, but not its HTTP method | 405 |
-//! | A cross-site `POST` with cookies that is neither JSON nor an `HttpBody` | 415 |
+//! | A cross-site `POST` with non-`Bearer` credentials that is neither JSON nor `HttpBody` | 415 |
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
@@ -143,7 +143,7 @@ impl RestLayer {
     /// A page on another site can send a `GET` or a form without a CORS preflight. So `GET` is
     /// refused with 405 unless the method is unary and its `idempotency_level` is
     /// `NO_SIDE_EFFECTS`. `HttpBody` uploads accept any media type, so check their `Origin` if
-    /// the authenticator accepts cookies.
+    /// the authenticator accepts cookies or Basic credentials.
     ///
     /// For a page on another origin, pass a CORS layer to [`Builder::front_layer`]. To let the page
     /// read metadata, expose its names, with `trailer-` in front of a unary call's trailers.

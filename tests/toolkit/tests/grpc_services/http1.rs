@@ -87,11 +87,15 @@ fn open_shop() -> Routes {
 }
 
 #[tokio::test]
-async fn another_site_cannot_post_a_form_with_cookies() {
+async fn another_site_cannot_post_a_form_with_the_users_credentials() {
     let address = serve(open_shop(), RequestMetrics::default()).await;
     let foreign = "cookie: a=b\r\nsec-fetch-site: cross-site";
     let typed = |media_type: &str| format!("{foreign}\r\ncontent-type: {media_type}");
+    let authorized = |value: &str| format!("authorization: {value}\r\nsec-fetch-site: cross-site");
     for (method, headers, body, status) in [
+        ("POST", authorized("Basic YTpi"), "{}", 415),
+        ("POST", authorized("Negotiate YTpi"), "{}", 415),
+        ("POST", authorized("bearer a"), "{}", 200),
         ("POST", typed("text/plain"), "{}", 415),
         ("POST", typed("text/plain; a=application/json"), "{}", 415),
         ("POST", typed("text/plain,a+json"), "{}", 415),

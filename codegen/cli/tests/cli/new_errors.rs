@@ -163,6 +163,58 @@ fn an_ambiguous_or_erasing_action_stops_everyone() {
     }
 }
 
+#[test]
+fn a_scope_that_an_overlay_adds_in_vain_stops_a_server() {
+    let generate = |command: &str, actions: &str, code| {
+        run(&overlaid("scopes", actions), &format!("{command} --overlay overlay.yaml"), code)
+    };
+    let append = "{ target: $, update: { security: [{ token: [admin] }] } }";
+    for action in [append, "{ target: $.security, update: { token: [admin] } }"] {
+        let printed = generate(SERVER, action, 1);
+        assert_eq!(printed.matches("error[CP0040]: the `admin` scope").count(), 1, "{printed}");
+        assert!(generate(CLIENT, action, 0).contains("warning[CP0040]"));
+    }
+
+    for actions in [
+        "{ target: $.security, update: { token: [] } }",
+        &format!("{{ target: $.security, remove: true }}, {append}"),
+        &format!("{append}, {{ target: '$.security[0]', remove: true }}"),
+        "{ target: '$.security[0].token', update: [read] }, { target: $.security, update: { token: [admin] } }",
+    ] {
+        generate(SERVER, actions, 0);
+    }
+}
+
+#[test]
+fn a_slip_in_a_one_way_keyword_stops_a_server_but_not_a_client() {
+    for (entry, code) in [
+        ("readOnly: null", Some("CP1102")),
+        ("writeOnly: 'true'", Some("CP1102")),
+        ("readOnly: yes", Some("CP1102")),
+        ("readonly: true", Some("CP1103")),
+        ("write_only: true", Some("CP1103")),
+        ("Read-Only: true", Some("CP1103")),
+        ("readonly: false", None),
+    ] {
+        for schema in ["type: string", "$ref: '#/components/schemas/Id'"] {
+            let document = format!(
+                "openapi: 3.0.3
+paths: {{ /jars: {{ get: {{ DONE }} }} }}
+components:
+  schemas:
+    Id: {{ type: string }}
+    Lid: {{ type: string, readonly: false }}
+    Jar: {{ type: object, properties: {{ id: {{ {schema}, {entry} }} }} }}"
+            );
+            let root = project("one-way", &document);
+            let printed = run(&root, SERVER, i32::from(code.is_some()));
+            let is_named = code.is_none_or(|code| printed.contains(&format!("error[{code}]")));
+            assert!(is_named, "{entry}: {printed}");
+            run(&root, CLIENT, 0);
+        }
+    }
+}
+
 /// Copies a version that 0.1.12 has published, and makes it the current one too.
 fn published_by_0_1_12(language: &str, version: &str) -> PathBuf {
     let fixture = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/published-by-0.1.12");

@@ -262,6 +262,9 @@ crate::code::codes! {
     ///
     /// An `update` or `copy` can't replace an object or array with another kind of value, and its
     /// targets must all be of one kind. To replace such a value, `remove` it in an earlier action.
+    ///
+    /// An `update` appends to `security`, and a caller only has to meet one requirement. So to add
+    /// a scope, `remove` the list first. For servers, a scope without an effect is an error.
     OVERLAY = "CP0040" "invalid overlay";
     /// An action's `target` doesn't match anything, so the action has no effect. The path may be
     /// misspelled, or the document may have changed. Overlays apply to the root document, and don't

@@ -33,6 +33,8 @@ crate::code::codes! {
     /// `exclusiveMinimum` and `exclusiveMaximum` are booleans in OpenAPI 3.0 and numbers in OpenAPI
     /// 3.1.
     ///
+    /// For servers, an invalid `readOnly` or `writeOnly` is an error.
+    ///
     /// JSON Schema files are read as OpenAPI schemas, regardless of the draft in `$schema`. The
     /// following syntax from earlier drafts is reported and ignored:
     ///
@@ -55,6 +57,9 @@ crate::code::codes! {
     /// ```
     ///
     /// Extensions, which start with `x-`, aren't reported.
+    ///
+    /// For servers, another spelling of `readOnly: true` or `writeOnly: true` is an error, such as
+    /// `readonly` or `write_only`.
     UNKNOWN_KEYWORD = "CP1103" "unknown keyword in a schema";
     /// The valid types are `string`, `number`, `integer`, `boolean`, `array` and `object`. OpenAPI
     /// 3.1 also allows `null` and lists of types.

@@ -8,9 +8,12 @@ use super::reading::values::quoted;
 use crate::lower::overlay;
 use crate::lower::pattern::Failure;
 use counterpart_diagnostic::codes::lint;
-use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes, nearest_name};
+use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, codes::lower as codes, nearest_name};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::Literal;
+
+/// A server that ignored these keywords would store a caller's value, or send a secret.
+const ONE_WAY: [Keyword; 2] = [Keyword::ReadOnly, Keyword::WriteOnly];
 
 impl<'a> SchemaReader<'a> {
     /// Reports once that generated code lacks something of the schema around a value.
@@ -90,12 +93,13 @@ impl<'a> SchemaReader<'a> {
             }
             _ => format!("use {wanted}, or remove `{name}`"),
         };
-        self.report.push_once(
-            value,
-            Diagnostic::unsupported(codes::MISTYPED_KEYWORD, message)
-                .at(value.place(), "ignored")
-                .help(help),
-        );
+        let diagnostic = Diagnostic::unsupported(codes::MISTYPED_KEYWORD, message).help(help);
+        let diagnostic = if ONE_WAY.contains(&keyword) {
+            diagnostic.at(value.place(), "not enforced").error_for(ErrorFor::Servers)
+        } else {
+            diagnostic.at(value.place(), "ignored")
+        };
+        self.report.push_once(value, diagnostic);
     }
 
     /// Reports `exclusiveMinimum: true` in a schema without `minimum`, and the same for `maximum`.
@@ -121,12 +125,28 @@ impl<'a> SchemaReader<'a> {
         });
     }
 
+    /// Reports a malformed or misspelled `readOnly` or `writeOnly` next to a `$ref`, where OpenAPI
+    /// 3.0 has no other keywords to read.
+    pub(super) fn report_one_way_mistakes(&mut self, reference: Node<'a>) {
+        for member in reference.members() {
+            let keyword = Keyword::named(member.name).filter(|one| ONE_WAY.contains(one));
+            if let Some(keyword) = keyword {
+                let is_flag = member.value.as_bool().is_some();
+                self.expect(member.value, keyword, is_flag, "`true` or `false`");
+            } else if intended_one_way(member.name, member.value).is_some() {
+                self.report_unknown_keyword(member.name, member.value);
+            }
+        }
+    }
+
     pub(super) fn report_unknown_keyword(&mut self, name: &str, value: Node<'a>) {
         if name.starts_with("x-") {
             return;
         }
         let version = self.version;
-        self.report.push_grouped(value, name, codes::UNKNOWN_KEYWORD, || {
+        let one_way = intended_one_way(name, value);
+        let subject = if one_way.is_some() { &format!("{name}: true") } else { name };
+        self.report.push_grouped(value, subject, codes::UNKNOWN_KEYWORD, || {
             let of = match version {
                 Version::V3_0 => "OpenAPI 3.0",
                 Version::V3_1 => "OpenAPI 3.1",
@@ -135,7 +155,8 @@ impl<'a> SchemaReader<'a> {
                 codes::UNKNOWN_KEYWORD,
                 format!("`{name}` is not a keyword in {of}"),
             );
-            let help = match nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name())) {
+            let nearest = || nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name()));
+            let help = match one_way.map(Keyword::name).or_else(nearest) {
                 _ if Keyword::named(name).is_some() => {
                     "use OpenAPI 3.1, or remove the keyword".to_owned()
                 }
@@ -144,7 +165,11 @@ impl<'a> SchemaReader<'a> {
                 }
                 None => format!("remove it, or rename it to `x-{name}` if another tool needs it"),
             };
-            (diagnostic.help(help).unless_invisible(name), "ignored")
+            let diagnostic = diagnostic.help(help).unless_invisible(name);
+            match one_way {
+                Some(_) => (diagnostic.error_for(ErrorFor::Servers), "not enforced"),
+                None => (diagnostic, "ignored"),
+            }
         });
     }
 
@@ -361,4 +386,13 @@ fn limit_of(keyword: Keyword) -> Option<&'static str> {
         Keyword::ExclusiveMaximum => Some("maximum"),
         _ => None,
     }
+}
+
+/// Returns the keyword that `readonly: true`, `write_only: true` or the like is meant to set.
+fn intended_one_way(name: &str, value: Node<'_>) -> Option<Keyword> {
+    if value.as_bool() != Some(true) {
+        return None;
+    }
+    let letters = name.replace(['_', '-'], "");
+    ONE_WAY.into_iter().find(|keyword| keyword.name().eq_ignore_ascii_case(&letters))
 }

@@ -1,5 +1,6 @@
 //! Reads security schemes, and the requirements of operations.
 
+mod appended;
 pub(super) mod misplaced;
 
 use super::context::{Lowering, Reported, docs, expectation, origin};
@@ -202,6 +203,9 @@ pub(super) fn requirements<'a>(
     // Skipping only one alternative would change who can call the operation.
     if failed {
         return Err(Reported);
+    }
+    if let Some(list) = list {
+        appended::check(lowering, list, &alternatives);
     }
 
     let ignores_credentials =

@@ -81,6 +81,9 @@ impl<'a> SchemaReader<'a> {
         let target = self.target_of_reference(node);
         if let Some(target) = target.filter(|_| self.version == Version::V3_0 || node.len() == 1) {
             let facts = self.facts(target);
+            if !self.is_literal {
+                self.report_one_way_mistakes(node);
+            }
             return self.with_access_of(node, facts);
         }
         let mut facts = self.read(node);

@@ -67,6 +67,14 @@ impl DocumentInput {
         let build = config.apply(Build { settings: self.settings }, Purpose::Compare)?;
         Ok(Self { settings: build.settings })
     }
+
+    /// Keeps only the operations that a crate with these options selects, for the CLI.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_selection_of(mut self, config: &Config) -> Self {
+        config.select(&mut self.settings);
+        self
+    }
 }
 
 impl<P: AsRef<Path>> From<P> for DocumentInput {

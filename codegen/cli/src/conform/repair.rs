@@ -58,6 +58,8 @@ impl Repair<'_> {
         let overlay = Overlay::open(path, &subject.hints, &source.files.overlays)?;
         let interruption = begin(arguments, client, contract)?;
 
+        // The run may append to one of these overlays.
+        let generated = source.load_selected(&source.files.overlays);
         let first = self.pass(subject, &overlay, &plans, &interruption)?;
         // The responses at a corrected path haven't been seen yet. The other operations run again,
         // since they supply its IDs, need them, or delete what it creates.
@@ -74,7 +76,10 @@ impl Repair<'_> {
         let actions = passes.iter().map(|pass| pass.written.actions).sum();
         eprintln!("wrote {} to {}", counted(actions, "action", "actions"), path.display());
         if actions > 0 {
-            print_changes(contract, &self.load_repaired()?.0.contract);
+            match generated.zip(source.load_selected(&self.overlays())) {
+                Some((before, after)) => print_changes(&before.contract, &after.contract),
+                None => print_changes(contract, &self.load_repaired()?.0.contract),
+            }
         }
         let status = self.print_report(&passes, &title(contract));
 

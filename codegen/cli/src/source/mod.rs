@@ -194,6 +194,14 @@ impl Source {
         LoadedDocument::open(input, &Disk).ok()
     }
 
+    /// Loads the operations that the crate selects, with these overlays. Returns `None` for a
+    /// download, without a crate, or if the contract is invalid.
+    pub(crate) fn load_selected(&self, overlays: &[PathBuf]) -> Option<LoadedDocument> {
+        let options = self.options().filter(|_| self.download.is_none())?;
+        let input = self.input_with(overlays).ok()?.with_names_of(options).ok()?;
+        LoadedDocument::open(input.with_selection_of(options), &Disk).ok()
+    }
+
     /// What [`load`](Self::load) reads, for a caller that reads it again after a change. It does
     /// not suit a [`download`](Self::download), whose references must not reach the disk.
     pub(crate) fn input(&self) -> Result<DocumentInput, String> {

@@ -47,12 +47,12 @@ mod writes;
 mod wrong_types;
 mod yaml;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use counterpart::client::reports_failure;
-use counterpart_document::load::Node;
+use counterpart_document::load::{Identity, Node};
 use counterpart_model::{Contract, Operation, Status};
 use counterpart_openapi::node_at;
 use counterpart_values::fault::Rule;
@@ -88,6 +88,9 @@ use walk::Walk;
 /// missing. It also corrects a path's trailing slash. Responses with a status from 500 on are
 /// ignored, as are successes that report a failure.
 ///
+/// An operation that never succeeds gets no action, since its errors usually mean that the run was
+/// missing credentials or values.
+///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
 /// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
@@ -105,6 +108,7 @@ pub struct Overlay {
     file: OutputFile,
     original: Arc<Original>,
     observations: Arc<Mutex<Observations>>,
+    needs_success: bool,
 }
 
 /// The result of [`Overlay::write`].
@@ -128,6 +132,8 @@ pub struct WrittenOverlay {
 
 #[derive(Debug, Default)]
 struct Observations {
+    /// The operations that get actions.
+    repairable: HashSet<Identity>,
     cases: Cases,
     deviations: Deviations,
     envelopes: Envelopes,
@@ -176,12 +182,22 @@ impl Overlay {
             .ok_or("overlays can only correct OpenAPI documents, not protos")?;
         let file = OutputFile::open(path, overlays)?;
         let original = Arc::new(Original::load(texts, overlays)?);
-        Ok(Self { file, original, observations: Arc::default() })
+        Ok(Self { file, original, observations: Arc::default(), needs_success: true })
+    }
+
+    /// Also describes the errors of operations that never succeed.
+    #[must_use]
+    pub fn including_unsuccessful(self) -> Self {
+        Self { needs_success: false, ..self }
     }
 
     /// Writes the actions for all responses so far. Call it once, after the run.
+    ///
+    /// If nothing has succeeded or moved, no file is created.
     pub fn write(&self) -> Result<WrittenOverlay, String> {
-        let observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut guard = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        let observations = &mut *guard;
+        observations.cases.retain(&observations.repairable);
         let source = self.original.source();
         let mut actions = Actions::default();
         let mut schemas = ErrorSchemas::new(&source);
@@ -202,7 +218,9 @@ impl Overlay {
         schemas.describe(&mut actions);
         actions.list.extend(users);
 
-        self.file.write(&actions.list)?;
+        if !actions.list.is_empty() || !observations.repairable.is_empty() {
+            self.file.write(&actions.list)?;
+        }
         Ok(WrittenOverlay {
             actions: actions.list.len(),
             omissions: actions.omissions.into_iter().collect(),
@@ -230,6 +248,9 @@ impl Overlay {
             return;
         };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        if !self.needs_success {
+            observations.repairable.insert(operation.identity());
+        }
         observations.add(&source, operation, observation);
     }
 }
@@ -256,6 +277,12 @@ impl Observations {
                 self.failures.insert(sentence);
             }
             return;
+        }
+        if response.status < 400 {
+            self.repairable.insert(operation.identity());
+        } else if !self.repairable.contains(&operation.identity()) {
+            // A case can be dropped if no success follows, but a change to a shared schema can't.
+            return self.cases.observe(operation, observation);
         }
         // Declaring the status now would copy the schema without its repairs.
         if self.compare_as_declared(source, operation, observation).is_some_and(|count| count > 0) {

@@ -5,7 +5,7 @@
 //! its own.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use counterpart_document::load::{Identity, Node};
 use counterpart_formats::media_type::lowercase_essence;
@@ -86,6 +86,10 @@ impl Cases {
                 body.filter(|_| is_error).map(|body| Shape::of_body(&body, observation.is_private));
             case.bodies.entry(media_type).or_default().merge(shape.unwrap_or_default());
         }
+    }
+
+    pub(super) fn retain(&mut self, operations: &HashSet<Identity>) {
+        self.0.retain(|(operation, _), _| operations.contains(operation));
     }
 
     pub(super) fn describe(

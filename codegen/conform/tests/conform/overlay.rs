@@ -121,6 +121,8 @@ impl Project {
         let (document, hints) = Document::open(DocumentInput::new(&path).overlays(&overlays))?;
         assert_eq!(document.skipped, [""; 0]);
         let overlay = Overlay::open(&self.folder.join(output), &hints, &overlays)?;
+        // Most operations of these servers only have one response.
+        let overlay = overlay.including_unsuccessful();
         let headers = vec![("Authorization".to_owned(), format!("Bearer {TOKEN}"))];
         let client = Client::new(&self.url, headers, Duration::from_mins(1))?;
         let mut report = Report::new(Format::Json);

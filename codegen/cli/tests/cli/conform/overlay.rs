@@ -264,6 +264,41 @@ fn a_repair_fails_for_what_it_leaves_or_never_sees() {
 }
 
 #[test]
+fn an_operation_that_never_succeeds_gets_no_action() {
+    let root = package("write-overlay-forbidden");
+    fs::write(root.join("files.yaml"), FILES).unwrap();
+    let conform = |url: String, flags: &str, code| {
+        let common = "files.yaml --timeout=120 --time=600 --write-overlay=observed.yaml";
+        run(&root, &format!("conform {url} {common} {flags}"), code)
+    };
+    let forbidden = (403, r#"{"message":"Forbidden"}"#);
+
+    let printed = conform(serve(move |_| forbidden), "", 1);
+    assert!(!printed.contains("repaired") && !printed.contains("review the"), "{printed}");
+    assert!(!root.join("observed.yaml").exists());
+
+    let url = serve(move |request| if request == "GET /pets" { (200, "") } else { forbidden });
+    let printed = conform(url, "--only=/pets --only=/version/", 1);
+    assert!(printed.contains("wrote 0 actions"), "{printed}");
+
+    // The error that comes before the first success counts too.
+    conform(serve(files), "--only=/files/{name} --value=name=gone --value=name=doc", 0);
+    let overlay = fs::read_to_string(root.join("observed.yaml")).unwrap();
+    assert!(overlay.contains("responds with 404") && !overlay.contains("403"), "{overlay}");
+}
+
+#[test]
+fn only_the_types_of_selected_operations_are_listed_as_changed() {
+    let root = package("write-overlay-selected");
+    fs::write(root.join("files.yaml"), FILES).unwrap();
+    run(&root, "init files.yaml --only client --output files --operation get_pets", 0);
+
+    let printed = repair(&root, &["--only=GET /files/{name}", "--value=name=doc"], 0);
+    assert!(printed.contains("schemas.File.properties.content"), "{printed}");
+    assert!(!printed.contains("  File: "), "{printed}");
+}
+
+#[test]
 fn a_repeated_value_is_refused_without_an_overlay() {
     let root = package("repeated-value");
     fs::write(root.join("files.yaml"), FILES).unwrap();

@@ -191,7 +191,9 @@ fn an_address_works_as_in_psql_or_the_difference_is_named() {
     check(&format!("{url}?sslmode=verify-full"), &[CONNECTED]);
     let named =
         format!("postgres://team:{PASSWORD}@localhost:{port}/team?hostaddr={}", address.ip());
-    check(&format!("{named}&sslmode=verify-full"), &["warning: with `hostaddr`", CONNECTED]);
+    check(&format!("{named}&sslmode=verify-full"), &["not valid for name \"localhost\""]);
+    let unnamed = format!("postgres://team:{PASSWORD}@:{port}/team?hostaddr={}", address.ip());
+    check(&format!("{unnamed}&sslmode=verify-full"), &[CONNECTED]);
     site.world.write(".postgresql/root.crt", &Identity::generate().authority.pem());
     check(&format!("{url}?sslmode=require"), &["warning: with `sslmode=require`", CONNECTED]);
 }

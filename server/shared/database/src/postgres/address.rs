@@ -188,12 +188,13 @@ impl Address {
         let mode = parameters.ssl_mode(options.get_ssl_mode())?;
         // PgBouncer refuses `extra_float_digits`.
         let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
-        let warning = name
-            .zip(numeric)
-            .and_then(|(name, numeric)| differences::name_with_address(&options, &name, &numeric));
+        // Without a name, sqlx would verify and print its default host.
+        let options = match (name, numeric) {
+            (None, Some(numeric)) => options.host(&numeric),
+            _ => options,
+        };
         let hosts = Hosts::new(options, parameters.target);
-        let address =
-            Self { hosts, timeout: parameters.timeout, warnings: warning.into_iter().collect() };
+        let address = Self { hosts, timeout: parameters.timeout, warnings: Vec::new() };
         let names_authority = parameters.has_authority || parameters.uses_public_authorities;
         let authority = variable("HOME")
             .filter(|_| !names_authority)
@@ -244,9 +245,13 @@ fn parse_without_host(text: &str) -> Option<Url> {
     // A parameter replaces this host. For a socket it stays, as the name under which `.pgpass` has
     // the password.
     let mut url = Url::parse(&format!("{scheme}://{credentials}localhost{port}{tail}")).ok()?;
-    if !url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr") {
-        url.query_pairs_mut()
-            .append_pair("host", PgConnectOptions::new_without_pgpass().get_host());
+    let parameter =
+        |key: &str| Some(url.query_pairs().find(|(name, _)| name == key)?.1.into_owned());
+    if parameter("host").is_none() {
+        let host = parameter("hostaddr")
+            .or_else(|| std::env::var("PGHOSTADDR").ok().filter(|address| !address.is_empty()))
+            .unwrap_or_else(|| PgConnectOptions::new_without_pgpass().get_host().to_owned());
+        url.query_pairs_mut().append_pair("host", &host);
     }
     Some(url)
 }
@@ -471,19 +476,13 @@ mod tests {
     }
 
     #[test]
-    fn a_host_next_to_hostaddr_gets_a_warning_where_psql_differs() {
-        for (query, expected) in [
-            (
-                "hostaddr=127.0.0.1&sslmode=verify-full",
-                Some("the certificate is verified for that address"),
-            ),
-            ("hostaddr=127.0.0.1&host=db", Some("`hostaddr` is ignored")),
-            ("hostaddr=127.0.0.1&sslmode=require", None),
+    fn hostaddr_only_names_the_host_if_nothing_else_does() {
+        for (url, host) in [
+            ("postgres://shop@db/shop?hostaddr=127.0.0.1", "db"),
+            ("postgres:///shop?hostaddr=127.0.0.1&host=db", "db"),
+            ("postgres:///shop?hostaddr=127.0.0.1", "127.0.0.1"),
         ] {
-            let address =
-                Address::parse(&format!("postgres://shop@db/shop?{query}"), &|_| None).unwrap();
-            assert_eq!(address.warnings().len(), usize::from(expected.is_some()), "{query}");
-            assert!(address.warnings().concat().contains(expected.unwrap_or_default()), "{query}");
+            assert_eq!(Address::parse(url, &|_| None).unwrap().options().get_host(), host, "{url}");
         }
     }
 

@@ -1,6 +1,5 @@
 //! Where a connection differs from that of libpq, and what the operator can do about it.
 
-use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use sqlx::postgres::{PgConnectOptions, PgSslMode};
@@ -52,28 +51,5 @@ pub(super) fn unused_authority(options: &PgConnectOptions, authority: &Path) -> 
              with `{}`; use `sslmode=verify-full`",
             authority.display()
         )
-    })
-}
-
-/// libpq connects to `hostaddr`, and verifies the name in `host`. sqlx has one setting for both.
-pub(super) fn name_with_address(
-    options: &PgConnectOptions,
-    name: &str,
-    address: &str,
-) -> Option<String> {
-    if name == address || address.parse::<IpAddr>().is_err() {
-        return None;
-    }
-    if options.get_host() != address {
-        return Some(
-            "`hostaddr` is ignored in favour of the host, unlike in `psql`; specify only one of \
-             them"
-                .to_owned(),
-        );
-    }
-    matches!(options.get_ssl_mode(), PgSslMode::VerifyFull).then(|| {
-        "with `hostaddr`, the certificate is verified for that address, and not for the name of \
-         the host as in `psql`; remove `hostaddr`, and let the name resolve to the address"
-            .to_owned()
     })
 }

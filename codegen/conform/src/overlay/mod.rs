@@ -185,7 +185,8 @@ impl Overlay {
         Ok(Self { file, original, observations: Arc::default(), needs_success: true })
     }
 
-    /// Also describes the errors of operations that never succeed.
+    /// Also describes the errors of operations that never succeed, for tests of error schemas.
+    #[doc(hidden)]
     #[must_use]
     pub fn including_unsuccessful(self) -> Self {
         Self { needs_success: false, ..self }

@@ -269,7 +269,7 @@ fn an_operation_that_never_succeeds_gets_no_action() {
     fs::write(root.join("files.yaml"), FILES).unwrap();
     let conform = |url: String, flags: &str, code| {
         let common = "files.yaml --timeout=120 --time=600 --write-overlay=observed.yaml";
-        run(&root, &format!("conform {url} {common} {flags}"), code)
+        run(&root, format!("conform {url} {common} {flags}").trim_end(), code)
     };
     let forbidden = (403, r#"{"message":"Forbidden"}"#);
 

@@ -124,7 +124,7 @@ impl Change {
         if same.is_empty() {
             same.extend(unmatched.iter().copied().filter(|other| {
                 let is_same_edit = self.is_related(other) && other.values == self.values;
-                self.shares_place(other) || is_same_edit && self.shares_last_step(other)
+                self.shares_place(other) || is_same_edit && self.shares_last_steps(other)
             }));
         }
         same
@@ -142,11 +142,11 @@ impl Change {
     }
 
     /// Returns false if the edits are in differently named parts, such as two properties.
-    fn shares_last_step(&self, earlier: &Self) -> bool {
-        let agree = |own: &[Waypoint], other: &[Waypoint]| match (own, other) {
-            // A trail starts with a schema, whose name may differ, and ends with the edit.
-            ([_, .., own, _], [_, .., other, _]) => own.key == other.key,
-            _ => true,
+    fn shares_last_steps(&self, earlier: &Self) -> bool {
+        let agree = |own: &[Waypoint], other: &[Waypoint]| {
+            // A trail starts with a schema, whose name may differ.
+            let [own, other] = [own, other].map(|trail| trail.iter().skip(1).rev());
+            own.zip(other).all(|(own, other)| own.key == other.key)
         };
         self.trails.iter().any(|own| earlier.trails.iter().any(|other| agree(own, other)))
     }

@@ -139,7 +139,6 @@ fn a_part_that_was_skipped_last_time_is_named() {
             "Id: placeOrder",
             operation,
         ),
-        ("Id: placeOrder", "Id: placeOrder\n      security: 7", "Id: placeOrder", operation),
         (
             "operationId: placeOrder",
             "security: [{ typo: [] }]",

@@ -97,14 +97,17 @@ fn a_document_can_be_joined_and_split() {
         let all = fs::read_dir(folder.join("published")).unwrap();
         all.map(|entry| entry.unwrap().file_name()).collect::<Vec<_>>()
     };
-    run(&folder, "publish openapi.yaml", 0);
-
     let joined = ORDERS.replace("{ $ref: 'order.yaml' }", "{}");
-    for (document, snapshot) in [(&*joined, "1.0.0.yaml"), (ORDERS, "1.0.0")] {
+    fs::write(folder.join("openapi.yaml"), &joined).unwrap();
+    run(&folder, "publish openapi.yaml", 0);
+    assert_eq!(entries(), ["1.0.0.yaml"]);
+
+    // A snapshot that has become a directory stays one.
+    for document in [ORDERS, &joined, ORDERS] {
         fs::write(folder.join("openapi.yaml"), document).unwrap();
         let printed = run(&folder, "publish openapi.yaml --replace", 0);
         assert!(printed.contains("since version 1.0.0:"), "{printed}");
-        assert_eq!(entries(), [snapshot]);
+        assert_eq!(entries(), ["1.0.0"]);
     }
 }
 

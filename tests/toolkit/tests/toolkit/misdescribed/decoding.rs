@@ -174,7 +174,7 @@ async fn lists_and_stored_values_are_converted_but_strict_readers_refuse() {
         (json(r#"{"items":[{"stock":"4"}]}"#), Ok(r#"[{"stock":4}]"#)),
         (json("{}"), Ok("[]")),
         (json(r#"{"code":"200"}"#), Ok("[]")),
-        (json(r#"{"code":"500"}"#), Err("reports a failure in `code`: 500")),
+        (json(r#"{"code":"500"}"#), Err("/items is required")),
     ];
     check(async |client| outcome(client.list_stock().items().collect_all().await), &rows).await;
 

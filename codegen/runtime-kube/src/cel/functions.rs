@@ -189,7 +189,7 @@ fn part_of_url(name: &str, url: &Url<'_>) -> Option<Value> {
         "getHost" => url.host.into(),
         "getHostname" => url.hostname.into(),
         "getPort" => url.port.into(),
-        "getEscapedPath" => utf8_percent_encode(&url.path, ESCAPED_IN_PATH).to_string().into(),
+        "getEscapedPath" => utf8_percent_encode(url.path, ESCAPED_IN_PATH).to_string().into(),
         "getQuery" => {
             let parsed = library::call("url", false, &[format!("/?{}", url.query).into()]).ok()?;
             library::call(name, true, &[parsed]).ok()?

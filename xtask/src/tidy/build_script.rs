@@ -44,7 +44,7 @@ mod tests {
             check(&crates),
             [
                 "counterpart-build: each build script would compile `tonic`",
-                "counterpart-build: 80 crates, but 79 are allowed: make one optional"
+                "counterpart-build: 90 crates, but 89 are allowed: make one optional"
             ]
         );
     }

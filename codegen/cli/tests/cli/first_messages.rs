@@ -41,7 +41,11 @@ fn a_valid_file_of_another_version_is_not_blamed() {
         let root = folder("mixed-versions");
         let document = DOCUMENT.replace("3.1.0", ours).replace("#/components/schemas", "up.yaml#");
         fs::write(root.join("openapi.yaml"), document).unwrap();
-        fs::write(root.join("up.yaml"), format!("{theirs}\nPet: {{ {keywords} }}")).unwrap();
+        fs::write(
+            root.join("up.yaml"),
+            format!("{theirs}\nPet: {{ readOnly: false, deprecated: false, {keywords} }}"),
+        )
+        .unwrap();
 
         let printed = run(&root, "check openapi.yaml", 0);
         assert!(printed.contains("up.yaml:"), "{printed}");

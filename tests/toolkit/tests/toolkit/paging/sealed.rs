@@ -69,8 +69,8 @@ fn next_cursor_of_new_process(keys: Option<&str>, cursor: &str) -> Option<String
     let output = child.envs(keys.map(|keys| ("CURSOR_KEYS", keys))).output().unwrap();
     assert!(output.status.success(), "{output:?}");
 
-    let text = String::from_utf8(output.stdout).unwrap();
-    text.lines().find_map(|line| Some(line.split_once(NEXT)?.1.to_owned()))
+    let printed = String::from_utf8(output.stdout).unwrap();
+    printed.lines().find_map(|line| Some(line.split_once(NEXT)?.1.to_owned()))
 }
 
 async fn print_next_cursor(cursor: String) {

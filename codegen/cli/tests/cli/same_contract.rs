@@ -161,7 +161,7 @@ fn each_command_sees_the_same_limit_however_the_document_is_named() {
 
 #[test]
 fn a_client_in_the_workspace_gives_its_overlays_to_all_but_verdicts_on_a_named_document() {
-    let root = project(" --only client --operation listToys");
+    let root = project(" --only client --operation listPets");
     write(&root, &[("fix.yaml", &overlay(10))]);
 
     for (argument, limit, judged) in

@@ -41,6 +41,9 @@ fn the_pull_request_check_reads_a_crates_accept_file() {
     let path = std::env::var("PATH").unwrap();
     let sample = Sample::open("769c0acf", "generator").with_variable("PATH", &path);
     fs::write(sample.path("Cargo.toml"), "[workspace]\n").unwrap();
+    // Only the lines that a pull request adds count.
+    let accepted = sample.read("api/accepted-changes.txt");
+    fs::write(sample.path("api/accepted-changes.txt"), "").unwrap();
     for arguments in
         ["init", "add .", "-c user.name=ada -c user.email=ada@example.com commit -m base"]
     {
@@ -49,6 +52,7 @@ fn the_pull_request_check_reads_a_crates_accept_file() {
     let check = "counterpart diff --workspace HEAD: --fail-on handlers";
 
     fs::copy(sample.path("changed.yaml"), sample.path("openapi.yaml")).unwrap();
+    fs::write(sample.path("api/accepted-changes.txt"), accepted).unwrap();
     sample.run(check);
 
     sample.replace("openapi.yaml", "maxLength: 20", "maxLength: 10");

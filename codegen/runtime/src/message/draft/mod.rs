@@ -189,10 +189,9 @@ impl Draft {
         let json = self.written(value).into_bytes();
         let text =
             Tape::new(&json).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
-        self.is_null_text = json == b"null";
-        // NaN is written as `null` too, and already has its own fault.
-        let is_reported = self.faults.len() > earlier_faults;
-        if self.is_null_text && !is_reported && self.direction == Direction::Request {
+        // NaN is written as `null` too. It has its own fault, which an omitted part would lose.
+        self.is_null_text = json == b"null" && self.faults.len() == earlier_faults;
+        if self.is_null_text && self.direction == Direction::Request {
             self.faults.push("the body is `null`, which text cannot represent".to_owned());
         }
         let text = text.unwrap_or_default();

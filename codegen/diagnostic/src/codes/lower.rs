@@ -469,8 +469,8 @@ crate::code::codes! {
     ///
     /// Move schemas to `components` and refer to them with `$ref`.
     ///
-    /// An inline schema that refines a reference to its own parent expands until it hits these
-    /// limits:
+    /// In a progenitor-style client, an inline schema that refines a reference to its own parent
+    /// expands until it hits these limits:
     ///
     /// ```yaml
     /// Category:

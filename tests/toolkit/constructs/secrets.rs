@@ -39,7 +39,7 @@ fn schemas_hide_them() {
         assert!(hidden(&vault).contains("open"));
         assert_eq!(encode_to_string(&vault), text);
     }
-    assert_eq!(format!("{:?}", decode::<Key>(b"7").unwrap()), "Key 7");
+    assert_eq!(format!("{:?}", decode::<Key>(b"7").unwrap()), "Key::Integer 7");
 }
 
 #[test]

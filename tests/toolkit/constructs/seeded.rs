@@ -32,7 +32,7 @@ macro_rules! keeps {
 macro_rules! fails_on_errors {
     ($method:ident) => {
         for status in [200, 400, 404, 418, 500, 503] {
-            let result = Client::new(Fixed(status, r#"{"error":"down"}"#)).$method().await;
+            let result = Client::new(Fixed(status, r#"{"name":"down"}"#)).$method().await;
             assert_eq!(result.is_ok(), status == 200, "{}: {status}", stringify!($method));
         }
     };

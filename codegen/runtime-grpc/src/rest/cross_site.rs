@@ -25,13 +25,17 @@ pub(super) fn is_form_post(request: &Request<Body>, route: &Route) -> bool {
         && !route.body.as_ref().is_some_and(|body| body.is_raw(&route.method.input()))
 }
 
-/// Browsers attach cookies by themselves, and schemes such as Basic, Digest and Negotiate. Only a
-/// script can add a bearer token, which takes a preflight.
+/// Browsers attach cookies and these schemes by themselves. Only a script can add any other token or
+/// key, which takes a preflight.
 fn has_automatic_credentials(headers: &HeaderMap) -> bool {
-    let is_bearer =
-        |value: &[u8]| value.get(..7).is_some_and(|start| start.eq_ignore_ascii_case(b"bearer "));
+    let is_automatic = |value: &[u8]| {
+        let scheme = value.split(|byte| *byte == b' ').next().unwrap_or_default();
+        ["basic", "digest", "negotiate", "ntlm"]
+            .iter()
+            .any(|known| scheme.eq_ignore_ascii_case(known.as_bytes()))
+    };
     headers.contains_key(header::COOKIE)
-        || headers.get_all(header::AUTHORIZATION).iter().any(|value| !is_bearer(value.as_bytes()))
+        || headers.get_all(header::AUTHORIZATION).iter().any(|value| is_automatic(value.as_bytes()))
 }
 
 pub(super) fn refusal(connect: Option<&ConnectCall>) -> Response<Body> {

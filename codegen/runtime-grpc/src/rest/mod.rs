@@ -22,7 +22,7 @@
 //! | Connect, with [`accept_connect`](RestLayer::accept_connect) | Calls the method |
 //! | Matches a binding | Calls the method, or 400 if input would be [dropped](#rejected-input) |
 //! | Matches a binding's path, but not its HTTP method | 405 |
-//! | A cross-site `POST` with non-`Bearer` credentials that is neither JSON nor `HttpBody` | 415 |
+//! | A cross-site `POST` with browser credentials that is neither JSON nor `HttpBody` | 415 |
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make

@@ -95,7 +95,10 @@ async fn another_site_cannot_post_a_form_with_the_users_credentials() {
     for (method, headers, body, status) in [
         ("POST", authorized("Basic YTpi"), "{}", 415),
         ("POST", authorized("Negotiate YTpi"), "{}", 415),
+        ("POST", authorized("NTLM YTpi"), "{}", 415),
         ("POST", authorized("bearer a"), "{}", 200),
+        ("POST", authorized("Token a"), "", 200),
+        ("POST", authorized("basic-key"), "", 200),
         ("POST", typed("text/plain"), "{}", 415),
         ("POST", typed("text/plain; a=application/json"), "{}", 415),
         ("POST", typed("text/plain,a+json"), "{}", 415),

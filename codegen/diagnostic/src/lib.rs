@@ -36,5 +36,5 @@ pub use code::Code;
 pub use diagnostic::{Diagnostic, Diagnostics, ErrorFor, Label, Losses, Severity};
 pub use loss::{Loss, LossKind};
 pub use source::{Position, Source, SourceId, Sources, Span};
-pub use suggest::{invisible_character, nearest_name};
+pub use suggest::{invisible_character, is_spelling_of, nearest_name};
 pub use text::FileText;

@@ -36,6 +36,21 @@ pub fn nearest_name<'c>(
         .map(|(_, candidate)| candidate)
 }
 
+/// Returns true if a name is at most one edit away from another, which is stricter than
+/// [`nearest_name`]. Case, hyphens and underscores are ignored.
+///
+/// ```
+/// use counterpart_diagnostic::is_spelling_of;
+///
+/// assert!(is_spelling_of("write_onyl", "writeOnly"));
+/// assert!(!is_spelling_of("writeOnce", "writeOnly"));
+/// ```
+pub fn is_spelling_of(written: &str, name: &str) -> bool {
+    fold(written)
+        .zip(fold(name))
+        .is_some_and(|(one, other)| strsim::osa_distance(&one, &other) <= 1)
+}
+
 /// Describes the first character that's invisible or looks like a space. Such characters often come
 /// from pasted text.
 ///

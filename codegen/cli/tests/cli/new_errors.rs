@@ -143,6 +143,25 @@ fn an_overlay_that_misses_stops_servers_and_sdks_unless_it_is_accepted() {
 }
 
 #[test]
+fn a_filter_that_misses_only_stops_a_server_if_it_would_protect_something() {
+    let renamed = "$.paths.*[?@.tags[?@ == 'staff']]";
+    for (target, update, is_error) in [
+        (renamed, "{ security: [{ token: [admin] }] }", true),
+        ("$.paths.*.post.security", "{ token: [admin] }", true),
+        ("$..properties.password", "{ writeOnly: true }", true),
+        ("$..properties.password", "{ writeOnly: false }", false),
+        (renamed, "{ security: [] }", false),
+        (renamed, "{ deprecated: true }", false),
+    ] {
+        let root = overlaid("protects", &format!("{{ target: {target:?}, update: {update} }}"));
+        let printed = run(&root, &format!("{SERVER} --overlay overlay.yaml"), i32::from(is_error));
+        assert!(printed.contains("[CP0041]"), "{update}: {printed}");
+        run(&root, &format!("{CLIENT} --overlay overlay.yaml"), 0);
+        run(&root, "check openapi.yaml --overlay overlay.yaml --accept CP0041", 0);
+    }
+}
+
+#[test]
 fn an_ambiguous_or_erasing_action_stops_everyone() {
     for (action, code) in [
         (r#"{ target: "$.paths.*[?@.tags[*] == 'admin']", remove: true }"#, "CP0042"),
@@ -186,6 +205,34 @@ fn a_scope_that_an_overlay_adds_in_vain_stops_a_server() {
 }
 
 #[test]
+fn a_default_requirement_from_an_overlay_cancels_no_scope() {
+    let document = "openapi: 3.1.0
+paths:
+  /jars: { get: { DONE } }
+  /lids: { put: { security: [{ token: [admin] }], DONE } }
+components: { securitySchemes: { token: { type: http, scheme: bearer } } }";
+    let require = |target: &str, scope: &str| {
+        format!("{{ target: {target:?}, update: {{ security: [{{ token: [{scope}] }}] }} }}")
+    };
+    let unprotected = require("$.paths.*[?!@.security]", "");
+    let writers = require("$.paths['/jars'].get", "write");
+    for (actions, error) in [
+        (require("$.paths.*.*", ""), Some("an overlay admits callers without the `admin` scope")),
+        (format!("{unprotected}, {writers}"), Some("the `write` scope")),
+        (format!("{writers}, {}", require("$.paths.*.get", "")), Some("the `write` scope")),
+        (format!("{writers}, {}", require("$.paths['/jars'].get", "read")), None),
+        (unprotected.clone(), None),
+    ] {
+        let root = project("default-requirement", document);
+        write_overlay(&root, &actions);
+        let command = format!("{SERVER} --overlay overlay.yaml");
+        let printed = run(&root, &command, i32::from(error.is_some()));
+        let is_named = error.is_none_or(|text| printed.contains(&format!("error[CP0040]: {text}")));
+        assert!(is_named, "{actions}: {printed}");
+    }
+}
+
+#[test]
 fn a_slip_in_a_one_way_keyword_stops_a_server_but_not_a_client() {
     for (entry, code) in [
         ("readOnly: null", Some("CP1102")),
@@ -194,7 +241,11 @@ fn a_slip_in_a_one_way_keyword_stops_a_server_but_not_a_client() {
         ("readonly: true", Some("CP1103")),
         ("write_only: true", Some("CP1103")),
         ("Read-Only: true", Some("CP1103")),
+        ("writeOnyl: true", Some("CP1103")),
+        ("readonly: 'true'", Some("CP1103")),
         ("readonly: false", None),
+        ("createOnly: true", None),
+        ("x-readOnly: true", None),
     ] {
         for schema in ["type: string", "$ref: '#/components/schemas/Id'"] {
             let document = format!(

@@ -281,7 +281,8 @@ crate::code::codes! {
     /// ```
     ///
     /// For servers and SDKs, this is an error unless `accept` lists the code. It's only a warning
-    /// if the names exist, and a wildcard or filter after them matches nothing.
+    /// if a wildcard or filter after the names matches nothing, and the action doesn't add
+    /// `security`, a `gate`, `readOnly` or `writeOnly`.
     OVERLAY_TARGET = "CP0041" "overlay target matches nothing";
     /// A JSONPath filter compares a query that can select several values, which RFC 9535 doesn't
     /// allow:

@@ -59,7 +59,7 @@ crate::code::codes! {
     /// Extensions, which start with `x-`, aren't reported.
     ///
     /// For servers, another spelling of `readOnly: true` or `writeOnly: true` is an error, such as
-    /// `readonly` or `write_only`.
+    /// `readonly`, `write_only` or `writeOnyl`.
     UNKNOWN_KEYWORD = "CP1103" "unknown keyword in a schema";
     /// The valid types are `string`, `number`, `integer`, `boolean`, `array` and `object`. OpenAPI
     /// 3.1 also allows `null` and lists of types.

@@ -20,7 +20,7 @@ use super::edit::Value;
 use super::node::Node;
 use super::reference::percent_decode;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Span, codes};
-use query::{Query, Scope};
+use query::{Query, Scope, Selector};
 
 /// The properties of an action.
 const ACTION: &[&str] = &["$ref", "target", "description", "update", "remove", "copy"];
@@ -93,7 +93,11 @@ fn apply_action(
     } else {
         missing_names::report(&query, root, target.span(), diagnostics);
         if targets.is_empty() {
-            diagnostics.push(idle_target(&query, target, root));
+            let mut warning = idle_target(&query, target, root);
+            if field("update").is_some_and(|update| adds_protection(&query, update)) {
+                warning = warning.error_for(ErrorFor::OwnersUnlessAccepted);
+            }
+            diagnostics.push(warning);
         }
     }
     let ids: Vec<NodeId> = targets.iter().map(|node| node.id()).collect();
@@ -142,6 +146,20 @@ fn reusable_fields(reference: Node<'_>) -> Result<Node<'_>, Invalid> {
         invalid(reference, "`$ref` doesn't name an action in `#/components/actions`")
     })?;
     action.get("fields").ok_or_else(|| invalid(action, "the reusable action has no `fields`"))
+}
+
+/// Returns true if an `update` restricts who may call an operation, or read or set a property. If its
+/// filter misses, as after a tag is renamed, a server is left open.
+fn adds_protection(target: &Query, update: Node<'_>) -> bool {
+    let mut selectors = target.segments.iter().flat_map(|segment| &segment.selectors);
+    let is_in_security =
+        selectors.any(|selector| matches!(selector, Selector::Name(name) if name == "security"));
+    let is_set = |pointer: &str| {
+        update.at(pointer).is_some_and(|value| value.as_bool().unwrap_or(!value.is_empty()))
+    };
+    is_in_security
+        || update.at("/x-counterpart/gate").is_some()
+        || ["/security", "/readOnly", "/writeOnly"].into_iter().any(is_set)
 }
 
 /// The warning about a target that selects nothing.

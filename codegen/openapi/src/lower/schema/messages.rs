@@ -8,7 +8,9 @@ use super::reading::values::quoted;
 use crate::lower::overlay;
 use crate::lower::pattern::Failure;
 use counterpart_diagnostic::codes::lint;
-use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, codes::lower as codes, nearest_name};
+use counterpart_diagnostic::{
+    Diagnostic, ErrorFor, LossKind, codes::lower as codes, is_spelling_of, nearest_name,
+};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::Literal;
 
@@ -390,9 +392,9 @@ fn limit_of(keyword: Keyword) -> Option<&'static str> {
 
 /// Returns the keyword that `readonly: true`, `write_only: true` or the like is meant to set.
 fn intended_one_way(name: &str, value: Node<'_>) -> Option<Keyword> {
-    if value.as_bool() != Some(true) {
+    let is_set = value.as_bool() == Some(true) || value.as_str() == Some("true");
+    if !is_set || name.starts_with("x-") {
         return None;
     }
-    let letters = name.replace(['_', '-'], "");
-    ONE_WAY.into_iter().find(|keyword| keyword.name().eq_ignore_ascii_case(&letters))
+    ONE_WAY.into_iter().find(|keyword| is_spelling_of(name, keyword.name()))
 }

@@ -1,5 +1,5 @@
-//! Finds scopes that an overlay adds in vain. An `update` appends to `security`, and a caller only
-//! has to meet one of its requirements.
+//! Finds scopes that an overlay adds in vain, or cancels. An `update` appends to `security`, and a
+//! caller only has to meet one of its requirements.
 
 use counterpart_diagnostic::{Diagnostic, ErrorFor, codes};
 use counterpart_document::load::Node;
@@ -7,24 +7,29 @@ use counterpart_model::Alternative;
 
 use crate::lower::context::Lowering;
 
-/// Reports each requirement of the document that's weaker than one from an overlay. `alternatives`
-/// has an entry for each item of `list`.
+/// Reports each requirement that's weaker than another, unless the document has both.
+/// `alternatives` has an entry for each item of `list`.
 pub(super) fn check(lowering: &mut Lowering<'_>, list: Node<'_>, alternatives: &[Alternative]) {
     let entries = || list.items().zip(alternatives);
-    for (node, written) in entries().filter(|(node, _)| !is_from_overlay(*node)) {
-        let mut added = entries().filter(|(node, _)| is_from_overlay(*node));
-        let Some(scope) = added.find_map(|(_, added)| extra_scope(added, written)) else {
-            continue;
-        };
+    for (weak_node, weak) in entries() {
+        let found = entries()
+            .filter(|(node, _)| is_from_overlay(*node) || is_from_overlay(weak_node))
+            .find_map(|(node, strong)| Some((node, extra_scope(strong, weak)?)));
+        let Some((strong_node, scope)) = found else { continue };
 
-        let message =
-            format!("the `{scope}` scope that an overlay adds to `security` has no effect");
-        lowering.diagnostics.push(
+        let diagnostic = if is_from_overlay(strong_node) {
+            let message =
+                format!("the `{scope}` scope that an overlay adds to `security` has no effect");
             Diagnostic::warning(codes::load::OVERLAY, message)
-                .at(node.span(), "still admits callers without that scope")
-                .help("`remove` the list in an earlier action, since `update` appends to it")
-                .error_for(ErrorFor::Servers),
-        );
+                .at(weak_node.span(), "also admits callers without that scope")
+        } else {
+            let message = format!("an overlay admits callers without the `{scope}` scope");
+            Diagnostic::warning(codes::load::OVERLAY, message)
+                .at(strong_node.span(), "this requirement has no effect")
+        };
+        let help = "`update` appends to `security`, so `remove` the list in an earlier action, or \
+                    leave it out of the target";
+        lowering.diagnostics.push(diagnostic.help(help).error_for(ErrorFor::Servers));
     }
 }
 

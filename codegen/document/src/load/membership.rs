@@ -9,7 +9,7 @@ use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Span, codes};
 
-use super::definition::{is_definition, is_notation, is_only_prose};
+use super::definition::{is_definition, is_notation, is_only_prose, is_only_type};
 use super::descriptions::is_markdown;
 use super::edit::children;
 use super::place::{Kind, Place};
@@ -177,9 +177,16 @@ impl<'w> Search<'w> {
             _ => false,
         };
         // These shapes are too common to vouch for anything else in a file.
-        let is_plain = || self.is_security(root) || place == Place::Prose && is_only_prose(root);
+        let is_plain = || {
+            self.is_security(root)
+                || place == Place::Prose && is_only_prose(root)
+                || place == Place::One(Kind::Schema) && is_only_type(root)
+        };
+        let has_only_security =
+            || root.is_object() && root.members().all(|entry| self.is_security(entry.value));
         node.is_some_and(|node| is_definition(node, place))
             || node == Some(root) && is_plain()
+            || node.is_some() && has_only_security()
             || is_trivial
             || has_neighbors
             || place != Place::Data && is_definition(root, Place::Root)

@@ -126,7 +126,8 @@ fn help<'w>(resolver: &Resolver<'w>, section: Node<'w>, reference: Node<'w>) -> 
     let target = resolver.follow(section, Position::Object, &mut causes);
     let Some(target) = target.filter(|target| !target.node.is_empty()) else {
         let cause = causes.iter().next().map_or("it has no entries", |cause| &cause.message);
-        return format!("correct `{text}`, which `{name}` refers to: {cause}");
+        let holder = section.key().map_or("this item".to_owned(), |name| format!("`{name}`"));
+        return format!("correct `{text}`, which {holder} refers to: {cause}");
     };
 
     let separator = if text.contains('#') { "" } else { "#" };

@@ -146,6 +146,30 @@ components: { securitySchemes: { ports: { type: http, scheme: basic } } }";
 }
 
 #[test]
+fn a_file_with_only_a_type_or_format_is_a_schema() {
+    for schema in ["format: uuid", "{ type: int, format: int32 }"] {
+        let root = folder("local-files-small");
+        write_if_changed(&root.join("id.yaml"), schema);
+        let components = "components: { schemas: { Id: { $ref: id.yaml } } }";
+        write_document(&root.join("openapi.yaml"), "", components);
+        assert!(
+            !run(&root, &format!("{GENERATE} --only client"), 0).contains("CP0046"),
+            "{schema}"
+        );
+    }
+}
+
+#[test]
+fn a_file_may_consist_of_named_security_requirements() {
+    let root = folder("local-files-requirements");
+    write_if_changed(&root.join("access.yaml"), "admin: { token: [admin] }\nuser: { token: [] }");
+    let security = "security: [{ $ref: 'access.yaml#/admin' }]
+components: { securitySchemes: { token: { type: http, scheme: bearer } } }";
+    write_document(&root.join("openapi.yaml"), "", security);
+    assert!(!run(&root, GENERATE, 0).contains("CP0046"));
+}
+
+#[test]
 fn overlays_and_swagger_follow_the_same_rule() {
     let root = repository("overlay");
     let swagger = "swagger: '2.0'\ninfo: { title: A, version: 1.0.0 }\npaths: {}";

@@ -60,7 +60,7 @@ impl Download {
         };
         let headers = credentials.filter(is_own).map(|own| own.headers.to_vec());
         let origin = Origin::new(url, headers.unwrap_or_default())?;
-        let Page { url, body } = origin.document(url)?;
+        let Page { url, body } = origin.document(url).map_err(|error| error.to_string())?;
 
         let root = root_path(&url);
         let bodies = RefCell::new(BTreeMap::from([(root.clone(), body)]));
@@ -69,10 +69,10 @@ impl Download {
             if let Some(body) = bodies.borrow().get(path) {
                 return Ok(body.clone());
             }
-            let body = origin.referenced(&with_path(&url, path)).inspect_err(|reason| {
+            let body = origin.referenced(&with_path(&url, path)).inspect_err(|error| {
                 // A reader of the download would call every file that it lacks missing.
-                if !reason.ends_with("status 404") {
-                    failure.borrow_mut().get_or_insert_with(|| reason.clone());
+                if error.kind() != io::ErrorKind::NotFound {
+                    failure.borrow_mut().get_or_insert_with(|| error.to_string());
                 }
             });
             let body = body.map_err(io::Error::other)?;
@@ -189,14 +189,22 @@ impl Origin {
         Ok(Self { client, deadline: Instant::now() + TIME })
     }
 
-    fn document(&self, url: &Url) -> Result<Page, String> {
-        self.get(url.clone())
-            .map_err(|reason| format!("failed to download `{}`: {reason}", shown(url)))
+    /// The error's kind is `NotFound` for a 404.
+    fn document(&self, url: &Url) -> io::Result<Page> {
+        let failure = |kind, reason: String| {
+            io::Error::new(kind, format!("failed to download `{}`: {reason}", shown(url)))
+        };
+        let (url, response) =
+            self.get(url.clone()).map_err(|reason| failure(io::ErrorKind::Other, reason))?;
+        let kind =
+            if response.status == 404 { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
+        let body = body_of(response).map_err(|reason| failure(kind, reason))?;
+        Ok(Page { url, body })
     }
 
     /// A file that a document refers to. After a redirect, its own references start at the new URL
     /// (RFC 3986, 5.1.3), although it is saved under the old path.
-    fn referenced(&self, asked: &Url) -> Result<Vec<u8>, String> {
+    fn referenced(&self, asked: &Url) -> io::Result<Vec<u8>> {
         let Page { url, body } = self.document(asked)?;
         let folder = |url: &Url| url.join(".").map(|folder| folder.path().to_owned()).ok();
         let moved = folder(&url).filter(|new| Some(new) != folder(asked).as_ref());
@@ -208,13 +216,13 @@ impl Origin {
     }
 
     /// Follows redirects within the origin.
-    fn get(&self, mut url: Url) -> Result<Page, String> {
+    fn get(&self, mut url: Url) -> Result<(Url, Response), String> {
         for _ in 0..=MAX_REDIRECTS {
             let response = self.send(&url)?;
             let Some(location) =
                 response.header("location").filter(|_| (300..400).contains(&response.status))
             else {
-                return body_of(response).map(|body| Page { url, body });
+                return Ok((url, response));
             };
             let target = url
                 .join(location)

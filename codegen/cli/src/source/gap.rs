@@ -10,8 +10,12 @@ pub(crate) enum Gap {
     Unfetched(String),
     /// The revision only has a pointer to the file.
     Lfs(PathBuf),
+    /// The file is in a submodule that has since been removed, so nothing checks it out.
+    RemovedSubmodule(PathBuf),
     /// The file is generated, ignored or outside the repository.
     Uncommitted(PathBuf),
+    /// The contract itself is missing, because it's uncommitted or because its path is wrong.
+    NoContract(PathBuf),
 }
 
 impl Gap {
@@ -20,6 +24,8 @@ impl Gap {
         !matches!(self, Self::Unfetched(_))
     }
 }
+
+impl std::error::Error for Gap {}
 
 impl fmt::Display for Gap {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -30,7 +36,10 @@ impl fmt::Display for Gap {
                 "the old `{}` is stored in Git LFS; commit it as an ordinary file",
                 path.display()
             ),
-            Self::Uncommitted(path) => write!(
+            Self::RemovedSubmodule(path) => {
+                write!(f, "the old revision needs the removed submodule `{}`", path.display())
+            }
+            Self::Uncommitted(path) | Self::NoContract(path) => write!(
                 f,
                 "the old revision doesn't contain `{}`; commit it to this repository",
                 path.display()

@@ -8,7 +8,8 @@ use std::process::{Child, ChildStdout, Stdio};
 
 use counterpart_document::load::normalize;
 
-use crate::repository::{command, git_in};
+use super::gap::Gap;
+use crate::repository::{command, git_in, is_submodule};
 
 /// The number of links that a path may lead through, as on Linux.
 const MOST_LINKS: usize = 40;
@@ -88,6 +89,9 @@ impl Tree {
         for submodule in submodules {
             let Ok(inside) = path.strip_prefix(&submodule.path) else { continue };
             let Some(tree) = &submodule.tree else {
+                if self.root.repository.is_none() && !is_submodule(&submodule.path) {
+                    return Err(io::Error::other(Gap::RemovedSubmodule(submodule.path.clone())));
+                }
                 return Err(io::Error::other(format!(
                     "submodule `{}` is not checked out or is missing the recorded commit; run \
                      `git submodule update --init`, and `git fetch` inside the submodule, or set \

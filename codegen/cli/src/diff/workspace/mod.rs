@@ -70,16 +70,16 @@ impl Run<'_> {
         if section.fails_for(&obstacle) {
             eprintln!("error: failed to compare `{path}`: {}", obstacle.message());
             match &obstacle {
+                Obstacle::Unavailable(Gap::RemovedSubmodule(_)) => eprintln!(
+                    "  help: compare the versions in a clone that has the submodule, and remove \
+                     `{path}/{ACCEPT_FILE}` until this change is merged"
+                ),
                 Obstacle::Unavailable(gap) if gap.is_permanent() => eprintln!(
                     "  help: for an OpenAPI document, it's enough to commit the crate's \
                      `openapi.json` as an ordinary file; remove `{path}/{ACCEPT_FILE}` until the \
                      base branch has the file"
                 ),
-                Obstacle::Unavailable(_) => eprintln!(
-                    "  help: if this change removes the submodule, compare the versions in a clone \
-                     that has it, and remove `{path}/{ACCEPT_FILE}` until the change is merged"
-                ),
-                Obstacle::Old(_) | Obstacle::New(_) => {}
+                _ => {}
             }
             self.unreadable.push(format!("`{path}`"));
         } else {
@@ -140,7 +140,13 @@ impl Run<'_> {
                 let versions =
                     self.revision.generated_documents(old, new).map_err(Obstacle::New)?;
                 let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
-                comparison.ok_or(Obstacle::Unavailable(gap))
+                comparison.ok_or_else(|| match gap {
+                    // No later change could be compared unless this one is merged.
+                    Gap::NoContract(path) if is_committed(new) => {
+                        Obstacle::Old(format!("the old revision has no `{}`", path.display()))
+                    }
+                    gap => Obstacle::Unavailable(gap),
+                })
             }
             result => result,
         }
@@ -202,6 +208,10 @@ impl Run<'_> {
         }
         command + " --format accepted"
     }
+}
+
+fn is_committed(owner: &Owner) -> bool {
+    owner.documents().iter().all(|document| repository::is_tracked(document))
 }
 
 /// Fails if a crate's contract can't even be compared with itself.

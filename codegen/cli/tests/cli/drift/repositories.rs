@@ -79,7 +79,6 @@ fn a_document_in_a_submodule_is_compared_or_fails() {
         let (summary, log) = run_check(&check_out(&root, 2), 2);
         assert!(summary.contains("submodule `specs`"), "{contract}: {summary}");
         assert!(log.contains("`fetch-depth: 0`"), "{contract}: {log}");
-        assert!(log.contains("if this change removes the submodule"), "{contract}: {log}");
     }
 }
 
@@ -93,6 +92,52 @@ fn protos_that_import_from_a_submodule_are_compared_or_fail() {
 
     assert!(run_check(&check_out(&root, 0), 1).0.contains("field-renumbered"));
     assert!(run_check(&check_out(&root, 2), 2).1.contains("submodule `common`"));
+}
+
+/// Makes a pull request that replaces a submodule with an ordinary directory.
+fn vendor(root: &Path, submodule: &str, file: &str, text: &str) {
+    git(root, &format!("rm --quiet {submodule}"));
+    write(&root.join(submodule), &[(file, text)]);
+    commit(root);
+}
+
+#[test]
+fn a_document_that_leaves_its_submodule_is_compared_by_way_of_the_crate() {
+    for (limit, code, expected) in
+        [("maxLength: 40", 0, "no changes"), ("maxLength: 30", 1, SHORTER)]
+    {
+        let (_directory, root) = repository(&[]);
+        add_submodule(&root, "specs", &[("pets.yaml", PETS)]);
+        create_service(&root, "specs/pets.yaml");
+        vendor(&root, "specs", "pets.yaml", &PETS.replace("maxLength: 40", limit));
+
+        let (summary, _) = run_check(&check_out(&root, 0), code);
+        assert!(summary.contains(expected), "{summary}");
+    }
+}
+
+#[test]
+fn protos_that_leave_their_submodule_fail_with_the_way_out() {
+    let (_directory, root) = repository(&[("shop.proto", SHOP)]);
+    add_submodule(&root, "common", &[("money.proto", MONEY)]);
+    create_service(&root, "shop.proto");
+    vendor(&root, "common", "money.proto", MONEY);
+
+    let (_, log) = run_check(&root, 2);
+    assert!(log.contains("removed submodule `common`") && log.contains("until this"), "{log}");
+}
+
+#[test]
+fn a_base_that_names_a_missing_proto_can_be_repaired() {
+    let (_directory, root) = repository(&[("shop.proto", SHOP), ("common/money.proto", MONEY)]);
+    create_service(&root, "shop.proto");
+    git(&root, "mv shop.proto store.proto");
+    commit(&root);
+    edit(&root.join("api/counterpart.toml"), "shop.proto", "store.proto");
+    commit(&root);
+
+    let (_, log) = run_check(&root, 0);
+    assert!(log.contains("warning: failed to compare"), "{log}");
 }
 
 #[test]

@@ -71,8 +71,8 @@ pub(super) fn is_only_prose(root: Node<'_>) -> bool {
         && entries.all(|entry| entry.name.starts_with("x-") || is_listed(entry.name, &[PROSE]))
 }
 
-/// Returns true for a schema such as `{ format: uuid }` or the mistaken `{ type: int }`. Its keys are
-/// generic too, so it only counts if it's all that a file contains.
+/// Returns true for a schema such as `{ format: uuid }` or the mistaken `{ type: int }`. Its keys
+/// are generic too, so it only counts if it's all that a file contains.
 pub(super) fn is_only_type(root: Node<'_>) -> bool {
     root.is_object()
         && root.members().all(|entry| {

@@ -25,8 +25,8 @@ pub(super) fn is_form_post(request: &Request<Body>, route: &Route) -> bool {
         && !route.body.as_ref().is_some_and(|body| body.is_raw(&route.method.input()))
 }
 
-/// Browsers attach cookies and these schemes by themselves. Only a script can add any other token or
-/// key, which takes a preflight.
+/// Browsers attach cookies and these schemes by themselves. Only a script can add any other token
+/// or key, which takes a preflight.
 fn has_automatic_credentials(headers: &HeaderMap) -> bool {
     let is_automatic = |value: &[u8]| {
         let scheme = value.split(|byte| *byte == b' ').next().unwrap_or_default();

@@ -148,8 +148,8 @@ fn reusable_fields(reference: Node<'_>) -> Result<Node<'_>, Invalid> {
     action.get("fields").ok_or_else(|| invalid(action, "the reusable action has no `fields`"))
 }
 
-/// Returns true if an `update` restricts who may call an operation, or read or set a property. If its
-/// filter misses, as after a tag is renamed, a server is left open.
+/// Returns true if an `update` restricts who may call an operation, or read or set a property. If
+/// its filter misses, as after a tag is renamed, a server is left open.
 fn adds_protection(target: &Query, update: Node<'_>) -> bool {
     let mut selectors = target.segments.iter().flat_map(|segment| &segment.selectors);
     let is_in_security =

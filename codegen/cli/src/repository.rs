@@ -19,13 +19,6 @@ pub(crate) fn tracked_crates() -> Vec<PathBuf> {
     files.filter_map(Path::parent).map(Path::to_owned).collect()
 }
 
-/// Returns true if git tracks a file, or something in a folder. For a link, its target counts.
-pub(crate) fn is_tracked(path: &Path) -> bool {
-    let Ok(real) = path.canonicalize() else { return false };
-    let pattern = format!(":(literal){}", real.display());
-    git(&["ls-files", "--recurse-submodules", "--", &pattern]).is_ok_and(|files| !files.is_empty())
-}
-
 /// Returns true if git's index has a submodule at this path from the top of the working tree.
 pub(crate) fn is_submodule(path: &Path) -> bool {
     let pattern = format!(":(top,literal){}", path.display());

@@ -14,8 +14,6 @@ pub(crate) enum Gap {
     RemovedSubmodule(PathBuf),
     /// The file is generated, ignored or outside the repository.
     Uncommitted(PathBuf),
-    /// The contract itself is missing, because it's uncommitted or because its path is wrong.
-    NoContract(PathBuf),
 }
 
 impl Gap {
@@ -39,7 +37,7 @@ impl fmt::Display for Gap {
             Self::RemovedSubmodule(path) => {
                 write!(f, "the old revision needs the removed submodule `{}`", path.display())
             }
-            Self::Uncommitted(path) | Self::NoContract(path) => write!(
+            Self::Uncommitted(path) => write!(
                 f,
                 "the old revision doesn't contain `{}`; commit it to this repository",
                 path.display()

@@ -98,7 +98,7 @@ impl Export {
     /// Copies a contract with the files that it refers to, and returns its path in the copy.
     pub(super) fn contract(&self, file: &Path, overlays: &[PathBuf]) -> Result<PathBuf, String> {
         let missing = |message: String| {
-            self.record(Gap::NoContract(file.to_owned()));
+            self.record(Gap::Uncommitted(file.to_owned()));
             Err(message)
         };
         let Some(path) = self.in_repository(file) else {

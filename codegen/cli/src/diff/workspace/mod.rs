@@ -140,13 +140,7 @@ impl Run<'_> {
                 let versions =
                     self.revision.generated_documents(old, new).map_err(Obstacle::New)?;
                 let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
-                comparison.ok_or_else(|| match gap {
-                    // No later change could be compared unless this one is merged.
-                    Gap::NoContract(path) if is_committed(new) => {
-                        Obstacle::Old(format!("the old revision has no `{}`", path.display()))
-                    }
-                    gap => Obstacle::Unavailable(gap),
-                })
+                comparison.ok_or(Obstacle::Unavailable(gap))
             }
             result => result,
         }
@@ -208,10 +202,6 @@ impl Run<'_> {
         }
         command + " --format accepted"
     }
-}
-
-fn is_committed(owner: &Owner) -> bool {
-    owner.documents().iter().all(|document| repository::is_tracked(document))
 }
 
 /// Fails if a crate's contract can't even be compared with itself.

@@ -128,7 +128,7 @@ fn protos_that_leave_their_submodule_fail_with_the_way_out() {
 }
 
 #[test]
-fn a_base_that_names_a_missing_proto_can_be_repaired() {
+fn a_base_that_names_a_missing_proto_fails_with_the_way_out() {
     let (_directory, root) = repository(&[("shop.proto", SHOP), ("common/money.proto", MONEY)]);
     create_service(&root, "shop.proto");
     git(&root, "mv shop.proto store.proto");
@@ -136,8 +136,8 @@ fn a_base_that_names_a_missing_proto_can_be_repaired() {
     edit(&root.join("api/counterpart.toml"), "shop.proto", "store.proto");
     commit(&root);
 
-    let (_, log) = run_check(&root, 0);
-    assert!(log.contains("warning: failed to compare"), "{log}");
+    let (_, log) = run_check(&root, 2);
+    assert!(log.contains("remove `api/accepted-changes.txt` until"), "{log}");
 }
 
 #[test]

@@ -6,6 +6,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::dependencies::{Runtimes, manifest_table_with};
 use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
@@ -51,17 +52,19 @@ fn generate_and_a_build_script_give_the_same_api() {
     reader.write("build.rs", &script);
 
     let version = env!("CARGO_PKG_VERSION");
+    let runtime =
+        format!("counterpart = {{ version = '{version}', features = ['reqwest', 'serve'] }}");
     let module = r#"mod guestbook { include!(concat!(env!("OUT_DIR"), "/guestbook/mod.rs")); }"#;
-    run(
-        &format!("counterpart = {{ version = '{version}', features = ['reqwest', 'serve'] }}"),
-        &format!("{program}{module}"),
-    );
+    run(&runtime, &format!("{program}{module}"));
 
     // A build script can't enable the features that a contract needs, so the error names them.
     let document =
         block("yaml openapi.yaml").replacen("type: string", "type: string, pattern: ^A", 1);
     reader.write("openapi.yaml", &document);
-    let output = reader.command("cargo check --quiet").output().unwrap();
+    // The shared build of the runtime has every feature.
+    let dependencies = manifest_table_with(Runtimes::Own);
+    reader.write("Cargo.toml", &format!("{VISIT_MANIFEST}{runtime}\n{dependencies}"));
+    let output = reader.command("cargo build --quiet").output().unwrap();
     let errors = String::from_utf8_lossy(&output.stderr);
     assert!(errors.contains("enable the `pattern` feature of `counterpart`"), "{errors}");
     assert!(!errors.contains("error[E"), "{errors}");

@@ -126,3 +126,14 @@ pub(crate) fn plain_text(value: crate::json::Value<'_>) -> Option<String> {
         None
     }
 }
+
+/// Seeded random sequences of tokens, for comparing a fast scanner with its plain rule.
+#[cfg(test)]
+fn random_texts(tokens: &[&str]) -> impl Iterator<Item = String> {
+    let mut random = fastrand::Rng::with_seed(1);
+    (0..2000).map(move |_| {
+        (0..random.usize(..40) >> random.u8(..4))
+            .map(|_| tokens[random.usize(..tokens.len())])
+            .collect()
+    })
+}

@@ -430,7 +430,7 @@ impl Parameter {
         properties.iter().find(is_stem).map(|(own, _)| *own).filter(|_| self.takes_brackets())
     }
 
-    fn takes_brackets(&self) -> bool {
+    pub(super) fn takes_brackets(&self) -> bool {
         matches!(self.place, Place::Query | Place::Field)
             && !self.is_others()
             && (self.style == Style::Deep || !self.kind_in_brackets().is_scalar())

@@ -227,15 +227,17 @@ pub(crate) fn push_pairs(
 ) -> Found {
     let has_brackets =
         |pair: &Pair<'_>| brackets::stem_among(others, parameter, &pair.name).is_some();
-    if parameter.style == Style::Deep || pairs.iter().any(has_brackets) {
+    if parameter.style == Style::Deep
+        || parameter.takes_brackets() && pairs.iter().any(has_brackets)
+    {
         return brackets::push(out, parameter, pairs, others);
     }
     if parameter.exploded_properties().is_none() {
         return push_named(out, parameter, pairs);
     }
 
-    let members = pairs.iter().filter(|pair| parameter.takes_as_property(&pair.name, others));
-    let has_members = push_exploded_object(out, parameter, grouped(members))?;
+    let members = grouped(pairs, |name| parameter.takes_as_property(name, others));
+    let has_members = push_exploded_object(out, parameter, members)?;
     let mut named = pairs.iter().filter(|pair| pair.name == parameter.name);
     let is_named = match parameter.kind {
         // The style does not use this name, but a value under it is meant for the object.

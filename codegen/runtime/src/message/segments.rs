@@ -3,7 +3,7 @@
 //! Such a value keeps its slashes. It still cannot leave its place in the path: `?` and `#` are
 //! encoded, and segments that a URL parser or a server would resolve are refused.
 
-use super::percent::{Keep, Plus, decode, decode_after, push};
+use super::percent::{Keep, Plus, decode, decode_bytes, push};
 use super::template::{Part, parts};
 use super::{Parameter, RequestSpec};
 use counterpart_formats::path_template::PathTemplate;
@@ -44,7 +44,7 @@ pub(super) fn encode(parameter: &Parameter, pattern: &str, value: &str) -> Resul
 /// Returns true if an encoded path has `.` or `..` as a segment, for any server: some decode the
 /// path before they split it, split at `\` too, or drop what follows a `;`.
 pub(super) fn has_dot_segment(path: &str) -> bool {
-    let decoded = decode_after(Vec::new(), path.as_bytes(), Plus::Itself);
+    let decoded = decode_bytes(path.as_bytes(), Plus::Itself);
     let bytes = decoded.as_deref().unwrap_or(path.as_bytes());
     let mut segments = bytes.split(|byte| matches!(byte, b'/' | b'\\'));
     segments.any(|segment| matches!(segment.split(|byte| *byte == b';').next(), Some(b"." | b"..")))

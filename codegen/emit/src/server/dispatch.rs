@@ -13,8 +13,11 @@ use super::{free_name, own_name};
 use crate::context::layout::Modules;
 use crate::context::scope::Scope;
 use crate::operations::{plain_success, response_variant};
-use crate::print::literal::string;
+use crate::print::literal::{integer, string};
 use crate::print::{Sheet, template};
+
+/// The most names that a `match` compares one by one, at about 5.5 instructions each.
+const MAX_COMPARED: usize = 64;
 
 /// The expressions and paths that match arms use.
 struct Targets<'a> {
@@ -111,49 +114,60 @@ fn takes_audit(contract: &Contract, index: usize) -> bool {
 }
 
 fn print_service_match(contract: &Contract, audit: &str, sheet: &mut Sheet) {
-    template!(
-        sheet,
-        "
-        match exchange.service() {{
-            {arms}
-            _ => exchange.unknown(),
-        }}
-        ",
-        arms => for (index, Service { wire, field, .. }) in contract.services.iter().enumerate() {
-            let tag = string(wire);
-            let audit = if takes_audit(contract, index) { &format!("&{audit}, ") } else { "" };
-            sheet.code(format!("{tag} => self.{field}.dispatch({audit}exchange),"));
-        },
-    );
+    let arms = contract.services.iter().enumerate();
+    let arms = arms.map(|(index, service)| (&*service.wire, (index, &service.field))).collect();
+    print_match("exchange.service()", arms, sheet, |tag, (index, field), sheet| {
+        let audit = if takes_audit(contract, index) { &format!("&{audit}, ") } else { "" };
+        sheet.code(format!("{tag} => self.{field}.dispatch({audit}exchange),"));
+    });
 }
 
 fn print_operation_match<'o>(
-    mut operations: impl Iterator<Item = &'o Operation>,
+    operations: impl Iterator<Item = &'o Operation>,
     targets: &Targets<'_>,
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    template!(
-        sheet,
-        "
-        match exchange.operation() {{
-            {arms}
-            _ => exchange.unknown(),
-        }}
-        ",
-        arms => for operation in &mut operations {
-            print_operation_arm(operation, targets, scope, sheet);
-        },
-    );
+    let arms = operations.map(|operation| (&*operation.names.wire, operation)).collect();
+    print_match("exchange.operation()", arms, sheet, |id, operation, sheet| {
+        print_operation_arm(id, operation, targets, scope, sheet);
+    });
+}
+
+/// Prints a `match` on a name. `print_arm` receives the pattern for each name.
+///
+/// Rust compares strings one by one, so a long `match` first jumps by the sum of the name's bytes.
+/// Unlike an index, the sum doesn't change when another operation is added.
+fn print_match<T>(
+    name: &str,
+    arms: Vec<(&str, T)>,
+    sheet: &mut Sheet,
+    mut print_arm: impl FnMut(&str, T, &mut Sheet),
+) {
+    let is_long = arms.len() > MAX_COMPARED;
+    if is_long {
+        sheet.code(format!("let sum: u32 = {name}.bytes().map(u32::from).sum();"));
+        sheet.open(format!("match (sum, {name}) {{"));
+    } else {
+        sheet.open(format!("match {name} {{"));
+    }
+
+    for (name, arm) in arms {
+        let sum = integer(name.bytes().map(i128::from).sum());
+        let pattern = if is_long { format!("({sum}, {})", string(name)) } else { string(name) };
+        print_arm(&pattern, arm, sheet);
+    }
+    sheet.code("_ => exchange.unknown(),");
+    sheet.close("}");
 }
 
 fn print_operation_arm(
+    id: &str,
     operation: &Operation,
     targets: &Targets<'_>,
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    let id = string(&operation.names.wire);
     let handler = handler_closure(operation, targets.handlers);
     let policy = &operation.policy;
 

@@ -57,6 +57,8 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     // The manual has a copy of the chart, in `docs/requests.svg`.
     requests.arg("--chart").arg(target().join("requests.svg"));
     run_command(requests.args(quick))?;
+    let selection = ["--package", "counterpart-cost", "--bin", "counterpart-cost-requests"];
+    run_command(&mut program(&selection, arguments))?;
 
     println!();
     run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))

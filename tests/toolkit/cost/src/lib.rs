@@ -2,6 +2,7 @@
 
 pub mod by_hand;
 pub mod callgrind;
+pub mod connection;
 pub mod generated;
 mod hyper_alone;
 pub mod listening;

@@ -45,7 +45,8 @@ impl Stack {
     }
 }
 
-fn start_ours(service: Service) -> Outcome<Server> {
+/// Starts `counterpart::server::serve` with its defaults.
+pub fn start_ours(service: Service) -> Outcome<Server> {
     // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
     Server::start_with(|listener| serve(listener, service).with_shutdown(pending()).into_future())
 }

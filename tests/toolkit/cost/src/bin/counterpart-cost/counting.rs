@@ -2,11 +2,11 @@
 
 use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Counts, Run};
+use counterpart_cost::connection::Connection;
 use counterpart_cost::table::{Selection, begin_table};
 
 use crate::Arguments;
 use crate::chart::{self, Bar, Panel};
-use crate::connection::Connection;
 use crate::server::{ALLOCATOR_NOTE, Load, Program};
 
 /// The name of each case, and the highest acceptable ratio of the instructions of the service from

@@ -6,7 +6,6 @@
 mod catalog;
 mod chart;
 mod client;
-mod connection;
 mod counting;
 mod server;
 mod timing;

@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use counterpart_cost::Outcome;
+use counterpart_cost::connection::Connection;
 use counterpart_cost::listening::Server;
 use counterpart_cost::requests::{BASE_PATH, Request};
 use counterpart_cost::stack::Stack;
 
 use crate::Arguments;
-use crate::connection::Connection;
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Load {

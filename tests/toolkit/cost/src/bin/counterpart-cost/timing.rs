@@ -9,10 +9,10 @@ use std::process::{Child, Command, Stdio};
 use std::time::Instant;
 
 use counterpart_cost::Outcome;
+use counterpart_cost::connection::Connection;
 use counterpart_cost::listening::Remote;
 
 use crate::Arguments;
-use crate::connection::Connection;
 use crate::server::{ALLOCATOR_NOTE, Load, Program};
 
 /// The rounds between two restarts.

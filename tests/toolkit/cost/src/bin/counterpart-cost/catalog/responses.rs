@@ -10,6 +10,7 @@ use clap::ValueEnum;
 use counterpart::server::serve;
 use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Profile, Run};
+use counterpart_cost::connection::Connection;
 use counterpart_cost::listening::Server;
 use counterpart_cost::lists::prelude::*;
 use counterpart_cost::table::{Case, Selection, Side, argument};
@@ -17,7 +18,6 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::data::{List, Page, article, product};
-use crate::connection::Connection;
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
 pub(crate) enum Responder {

@@ -4,20 +4,20 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use counterpart_cost::Outcome;
+use crate::Outcome;
 
 #[derive(Debug)]
-pub(crate) struct Connection(BufReader<TcpStream>);
+pub struct Connection(BufReader<TcpStream>);
 
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct Response {
-    pub(crate) status: u16,
-    pub(crate) content_type: String,
-    pub(crate) body: String,
+pub struct Response {
+    pub status: u16,
+    pub content_type: String,
+    pub body: String,
 }
 
 impl Connection {
-    pub(crate) fn open(address: SocketAddr) -> Outcome<Self> {
+    pub fn open(address: SocketAddr) -> Outcome<Self> {
         let stream = TcpStream::connect(address)?;
         stream.set_nodelay(true)?;
         stream.set_read_timeout(Some(Duration::from_mins(2)))?;
@@ -25,12 +25,12 @@ impl Connection {
     }
 
     /// Sends a request and reads the response, which must have a `Content-Length`.
-    pub(crate) fn send(&mut self, request: &[u8]) -> Outcome<Response> {
+    pub fn send(&mut self, request: &[u8]) -> Outcome<Response> {
         self.write(request)?;
         self.read()
     }
 
-    pub(crate) fn write(&mut self, request: &[u8]) -> Outcome {
+    pub fn write(&mut self, request: &[u8]) -> Outcome {
         Ok(self.0.get_mut().write_all(request)?)
     }
 
@@ -51,7 +51,7 @@ impl Connection {
     }
 
     /// Sends a request repeatedly. Fails unless each response has the status 200.
-    pub(crate) fn repeat(&mut self, request: &[u8], times: u32) -> Outcome {
+    pub fn repeat(&mut self, request: &[u8], times: u32) -> Outcome {
         for _ in 0..times {
             self.write(request)?;
             self.read_success()?;
@@ -60,7 +60,7 @@ impl Connection {
     }
 
     /// Reads a response, and fails unless it has the status 200.
-    pub(crate) fn read_success(&mut self) -> Outcome {
+    pub fn read_success(&mut self) -> Outcome {
         let Response { status, body, .. } = self.read()?;
         if status != 200 {
             return Err(format!("the server responded with {status}: {body}").into());

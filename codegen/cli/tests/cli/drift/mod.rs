@@ -167,6 +167,20 @@ fn a_part_that_was_skipped_last_time_is_named() {
     }
 }
 
+#[test]
+fn a_clients_operation_with_malformed_security_is_still_compared() {
+    let folder = project("malformed-security", &["openapi.yaml", "--only", "client"]);
+    let faulty = "Id: placeOrder\n      security: 7";
+    edit(&folder.join("openapi.yaml"), "Id: placeOrder", faulty);
+    assert_eq!(notes(&folder, &[]), "");
+
+    edit(&folder.join("openapi.yaml"), faulty, "Id: placeOrder");
+    edit(&folder.join("order.yaml"), "type: string", "type: string, maxLength: 9");
+    let notes = notes(&folder, &[]);
+    assert!(notes.contains("placeOrder: request property `order.note`"), "{notes}");
+    assert!(!notes.contains("weren't compared"), "{notes}");
+}
+
 /// Regenerates with these `security` alternatives, and returns the note about changes.
 fn notes_with_security(folder: &Path, security: &str) -> String {
     let schemes =

@@ -102,12 +102,15 @@ fn a_document_can_be_joined_and_split() {
     run(&folder, "publish openapi.yaml", 0);
     assert_eq!(entries(), ["1.0.0.yaml"]);
 
-    // A snapshot that has become a directory stays one.
-    for document in [ORDERS, &joined, ORDERS] {
+    // A snapshot that has become a directory stays one, but only has the current files.
+    for (document, is_split) in [(ORDERS, true), (&joined, false), (ORDERS, true)] {
         fs::write(folder.join("openapi.yaml"), document).unwrap();
         let printed = run(&folder, "publish openapi.yaml --replace", 0);
         assert!(printed.contains("since version 1.0.0:"), "{printed}");
         assert_eq!(entries(), ["1.0.0"]);
+        assert_eq!(read(&folder, "published/1.0.0/openapi.yaml"), document);
+        assert_eq!(folder.join("published/1.0.0/order.yaml").exists(), is_split);
+        assert!(run(&folder, "publish openapi.yaml", 0).contains("already published"));
     }
 }
 

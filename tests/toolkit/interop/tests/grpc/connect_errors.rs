@@ -8,8 +8,10 @@ use counterpart_interop_tests::chat::chat::{self, Client};
 use counterpart_interop_tests::chat::grpc::upstream::Retries;
 use counterpart_interop_tests::chat::grpc::{self, Call, Code, Failure, Status, StatusError};
 use counterpart_interop_tests::chat::types::chat::v1::{EditRequest, Line};
+use futures::future::join;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::Notify;
+use tokio::time::advance;
 
 use crate::archive::listen;
 
@@ -42,11 +44,15 @@ impl Editor {
 }
 
 fn retries() -> Retries {
-    Retries::default().attempts(3).backoff(Duration::from_millis(1), Duration::from_millis(1))
+    Retries::default().attempts(3).backoff(Duration::ZERO, Duration::ZERO)
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_failure_to_connect_is_only_retried_with_the_setting() {
+    // A blocking task keeps the paused clock from advancing while a call waits for its socket.
+    let (_sender, receiver) = std::sync::mpsc::channel::<()>();
+    tokio::task::spawn_blocking(move || receiver.recv());
+
     // A socket that is bound but doesn't listen refuses connections.
     let socket = TcpSocket::new_v4().unwrap();
     socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
@@ -61,17 +67,18 @@ async fn a_failure_to_connect_is_only_retried_with_the_setting() {
         tonic::service::interceptor::InterceptedService::new(endpoint.connect_lazy(), count);
     let client = Client::new(channel);
 
-    // An error that arrives at once may be an earlier call's, so any call may try once more.
-    for (retries, expected) in [(retries(), 1..=2), (retries().on_connect_error(), 3..=4)] {
-        let client = client.with_retries(retries);
-        let error = client.edit(EditRequest::default()).await.unwrap_err();
-        assert_eq!(error.code(), Code::Unavailable);
-        let made = attempts.swap(0, Ordering::SeqCst);
-        assert!(expected.contains(&made), "{made}");
+    // An error that arrives at once may be an earlier call's, so it gets a transparent retry.
+    for (delay, transparent) in [(Duration::ZERO, 1), (Duration::from_secs(1), 0)] {
+        for (retries, expected) in [(retries(), 1), (retries().on_connect_error(), 3)] {
+            let client = client.with_retries(retries);
+            let (result, ()) = join(client.edit(EditRequest::default()), advance(delay)).await;
+            assert_eq!(result.unwrap_err().code(), Code::Unavailable);
+            assert_eq!(attempts.swap(0, Ordering::SeqCst), expected + transparent, "{delay:?}");
 
-        client.dictate(tokio_stream::iter([Line::default()])).await.unwrap_err();
-        let made = attempts.swap(0, Ordering::SeqCst);
-        assert!((1..=2).contains(&made), "{made}");
+            let lines = tokio_stream::iter([Line::default()]);
+            join(client.dictate(lines), advance(delay)).await.0.unwrap_err();
+            assert_eq!(attempts.swap(0, Ordering::SeqCst), 1 + transparent, "{delay:?}");
+        }
     }
 }
 

@@ -161,7 +161,7 @@ fn each_command_sees_the_same_limit_however_the_document_is_named() {
 
 #[test]
 fn a_client_in_the_workspace_gives_its_overlays_to_all_but_verdicts_on_a_named_document() {
-    let root = project(" --only client --operation listPets");
+    let root = project(" --only client --operation listToys");
     write(&root, &[("fix.yaml", &overlay(10))]);
 
     for (argument, limit, judged) in
@@ -171,6 +171,15 @@ fn a_client_in_the_workspace_gives_its_overlays_to_all_but_verdicts_on_a_named_d
         assert_eq!(limit_of_mock(&root, argument), Some(limit), "mock {argument}");
         assert_eq!(limit_of_conform(&root, argument), Some(judged), "conform {argument}");
     }
+
+    // Only `diff` follows the selection.
+    assert!(run(&root, "diff main:", 0).contains("no changes"));
+    write(&root, &[("fix.yaml", &overlay(50))]);
+    edit(&root, "api/counterpart.toml", "listToys", "listPets");
+    commit(&root);
+    git(&root, "branch --force main");
+    write(&root, &[("fix.yaml", &overlay(10))]);
+
     assert!(run(&root, "diff main: openapi.yaml", 0).contains("no changes"));
     for line in ["diff main:", "diff main:openapi.yaml"] {
         assert!(run(&root, line, 1).contains("from 50 to 10"));
@@ -444,4 +453,19 @@ fn check_omits_only_the_losses_that_a_tolerant_client_lacks() {
 
     assert!(strict.contains("forbid") && !tolerant.contains("forbid"), "{strict}{tolerant}");
     assert!(tolerant.contains("CP1105") && tolerant.contains("CP2920"), "{tolerant}");
+}
+
+#[test]
+fn a_diagnostic_quotes_the_value_from_an_overlay() {
+    let root = project("");
+    for (update, expected) in [
+        ("maximum: '50'", "`maximum` expects a number, found `\"50\"`"),
+        ("maximum: true", "`maximum` expects a number, found `true`"),
+        ("maximum: 5000000000, format: int32", "`maximum: 5000000000` is outside the range"),
+        ("multipleOf: 100000000000000000000", "`multipleOf: 100000000000000000000` is not"),
+    ] {
+        write(&root, &[("fix.yaml", &overlay(50).replace("maximum: 50", update))]);
+        let checked = printed(&root, "check");
+        assert!(checked.contains(expected), "{checked}");
+    }
 }

@@ -123,7 +123,12 @@ impl<'a> Node<'a> {
     /// named by type.
     pub fn described(self) -> String {
         const LONGEST: usize = 40;
-        let written = self.written().lines().next().unwrap_or_default();
+        let written = match (self.written().lines().next(), self.kind()) {
+            (Some(line), _) => line.to_owned(),
+            // A value from an overlay isn't in this document's text.
+            (None, Kind::String(text)) => format!("{text:?}"),
+            (None, _) => self.scalar_text().unwrap_or_default().to_owned(),
+        };
         match self.kind() {
             Kind::Null | Kind::Array | Kind::Object => self.kind().noun().to_owned(),
             _ if written.chars().count() > LONGEST => {

@@ -180,7 +180,7 @@ impl<'a> SchemaReader<'a> {
             let keyword = end.node.key().unwrap_or_default();
             let message = format!(
                 "`{keyword}: {}` is outside the range of this integer type",
-                end.node.written()
+                end.node.scalar_text().unwrap_or_default()
             );
             self.report.push_once(
                 end.node,
@@ -192,8 +192,8 @@ impl<'a> SchemaReader<'a> {
     }
 
     fn report_odd_multiple(&mut self, node: Node<'a>) {
-        let message =
-            format!("`multipleOf: {}` is not enforced because it exceeds 64 bits", node.written());
+        let factor = node.scalar_text().unwrap_or_default();
+        let message = format!("`multipleOf: {factor}` is not enforced because it exceeds 64 bits");
         self.report.push_once(
             node,
             Diagnostic::unsupported(codes::MULTIPLE, message).at(node.place(), "ignored"),

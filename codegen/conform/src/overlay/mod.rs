@@ -108,7 +108,6 @@ pub struct Overlay {
     file: OutputFile,
     original: Arc<Original>,
     observations: Arc<Mutex<Observations>>,
-    needs_success: bool,
 }
 
 /// The result of [`Overlay::write`].
@@ -182,14 +181,7 @@ impl Overlay {
             .ok_or("overlays can only correct OpenAPI documents, not protos")?;
         let file = OutputFile::open(path, overlays)?;
         let original = Arc::new(Original::load(texts, overlays)?);
-        Ok(Self { file, original, observations: Arc::default(), needs_success: true })
-    }
-
-    /// Also describes the errors of operations that never succeed, for tests of error schemas.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn including_unsuccessful(self) -> Self {
-        Self { needs_success: false, ..self }
+        Ok(Self { file, original, observations: Arc::default() })
     }
 
     /// Writes the actions for all responses so far. Call it once, after the run.
@@ -249,9 +241,6 @@ impl Overlay {
             return;
         };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
-        if !self.needs_success {
-            observations.repairable.insert(operation.identity());
-        }
         observations.add(&source, operation, observation);
     }
 }

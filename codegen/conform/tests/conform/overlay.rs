@@ -75,15 +75,25 @@ fn pets(request: &Received) -> Reply {
             Reply::json(409, &json!({ "message": "Closed", "ann@example.com": 1, TOKEN: 2 }))
         }
         ["adoptions"] => Reply::json(201, &json!([])),
+        ["ping"] => Reply::empty(200),
         ["faults"] => Reply::json(500, &json!({ "trace": "main.go" })),
         _ => Reply::empty(404),
     }
+}
+
+fn pet_shop(name: &str, document: &str) -> Project {
+    Project::new(name, document, pets).after_success(|request| match request.segments()[..] {
+        ["cats" | "dogs" | "mice" | "fish" | "orders"] => Reply::json(200, &json!([])),
+        _ => pets(request),
+    })
 }
 
 /// A folder with a document, and its server.
 pub(crate) struct Project {
     pub(crate) folder: PathBuf,
     url: String,
+    /// The server that each run calls first. See [`after_success`](Self::after_success).
+    successful_url: Option<String>,
 }
 
 pub(crate) struct Run {
@@ -102,9 +112,15 @@ impl Project {
         // It only exists after an earlier run of the tests.
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder).unwrap();
-        let project = Self { folder, url: listen(respond) };
+        let project = Self { folder, url: listen(respond), successful_url: None };
         project.write(DOCUMENT, document);
         project
+    }
+
+    /// Lets the operations succeed before each run, as an earlier `--value` would. Otherwise, an
+    /// operation that only responds with errors gets no action.
+    pub(crate) fn after_success(self, respond: fn(&Received) -> Reply) -> Self {
+        Self { successful_url: Some(listen(respond)), ..self }
     }
 
     fn write(&self, file: &str, text: &str) {
@@ -121,16 +137,18 @@ impl Project {
         let (document, hints) = Document::open(DocumentInput::new(&path).overlays(&overlays))?;
         assert_eq!(document.skipped, [""; 0]);
         let overlay = Overlay::open(&self.folder.join(output), &hints, &overlays)?;
-        // Most operations of these servers only have one response.
-        let overlay = overlay.including_unsuccessful();
-        let headers = vec![("Authorization".to_owned(), format!("Bearer {TOKEN}"))];
-        let client = Client::new(&self.url, headers, Duration::from_mins(1))?;
-        let mut report = Report::new(Format::Json);
-        Plan::new(all())
-            .hints(hints)
-            .record(&overlay)
-            .check_server(&client, &document, &mut report)
-            .unwrap();
+        let plan = Plan::new(all()).hints(hints).record(&overlay);
+        let check = |url: &str| {
+            let headers = vec![("Authorization".to_owned(), format!("Bearer {TOKEN}"))];
+            let client = Client::new(url, headers, Duration::from_mins(1)).unwrap();
+            let mut report = Report::new(Format::Json);
+            plan.check_server(&client, &document, &mut report).unwrap();
+            report
+        };
+        if let Some(url) = &self.successful_url {
+            check(url);
+        }
+        let report = check(&self.url);
         let signs = [" response, ", " response has ", " response is ", "is not declared"];
         let complaints = complaints(&report);
         // A server's crate refuses an overlay that causes any of these warnings.
@@ -177,7 +195,7 @@ fn constant(status: u16, body: Value) -> impl FnMut(&Received) -> Reply + Send +
 
 #[test]
 fn the_overlay_has_each_difference_once_and_neither_data_nor_server_errors() {
-    let project = Project::new("text", &swagger(), pets);
+    let project = pet_shop("text", &swagger());
     project.run(&[], OUTPUT);
     assert_eq!(project.read(OUTPUT).split_once('\n').unwrap().1, include_str!("observed.yaml"));
 }
@@ -187,7 +205,7 @@ fn a_document_of_each_version_is_corrected_and_gives_a_client_with_typed_errors(
     for (name, document) in
         [("2.0", swagger()), ("3.0", openapi("3.0.3")), ("3.1", openapi("3.1.0"))]
     {
-        let project = Project::new(name, &document, pets);
+        let project = pet_shop(name, &document);
         project.round_trip();
         let build = Build::new(project.folder.join(DOCUMENT)).overlay(project.folder.join(OUTPUT));
         let product = build.sides(Sides::Client).generate(&mut |_| ()).unwrap().into_product();
@@ -265,7 +283,8 @@ fn the_names_in_a_map_are_not_taken_for_properties() {
     let body = json!({
         "byId": { "ann": 1, "4711": 2 }, "byName": [{ "ann": 1 }, { "bob": 2 }], "wide": wide, "error": { "code": 1 },
     });
-    let project = Project::new("maps", &document_with(&json!({}), &json!({})), constant(409, body));
+    let project = Project::new("maps", &document_with(&json!({}), &json!({})), constant(409, body))
+        .after_success(|_| Reply::json(200, &json!({})));
     project.round_trip();
     let overlay = project.read(OUTPUT);
     assert!(overlay.contains("code: { type: integer }") && !overlay.contains("ann"), "{overlay}");
@@ -278,10 +297,7 @@ fn a_response_that_also_describes_success_gets_no_error_body() {
             "  /faults:",
             "  /ping: { get: { responses: { '200': { $ref: '#/components/responses/Missing' } } } }\n  /faults:",
         );
-    let respond = |request: &Received| {
-        if request.target == "/ping" { Reply::empty(200) } else { pets(request) }
-    };
-    Project::new("success", &document, respond).round_trip();
+    pet_shop("success", &document).round_trip();
 }
 
 #[test]
@@ -290,7 +306,7 @@ fn differences_in_other_files_are_listed_unless_a_copy_corrects_them() {
         "openapi: 3.1.0\n{}\n",
         PATHS.replace("#/RESPONSES", "common.yaml#/components/responses")
     );
-    let project = Project::new("files", &document, pets);
+    let project = pet_shop("files", &document);
     project.write("common.yaml", &components());
     let omissions = project.run(&[], OUTPUT).written.omissions;
     let expected = "GET /pets responds without name, but `common.yaml#/components/schemas/Pet` is \
@@ -319,7 +335,7 @@ fn an_overlay_that_is_input_and_output_keeps_its_text() {
         ("empty.yaml", "# Mine\noverlay: 1.0.0\nactions: [ ]\n".to_owned()),
         ("flow.json", format!("{{\"overlay\": \"1.0.0\", \"actions\": [{action}]}}")),
     ];
-    let project = Project::new("extended", &swagger(), pets);
+    let project = pet_shop("extended", &swagger());
     for (file, before) in files {
         project.write(file, &before);
         project.run(&[file], file);
@@ -332,7 +348,7 @@ fn an_overlay_that_is_input_and_output_keeps_its_text() {
 
 #[test]
 fn no_file_is_replaced() {
-    let project = Project::new("replaced", &swagger(), pets);
+    let project = pet_shop("replaced", &swagger());
     project.run(&[], OUTPUT);
     let first = project.read(OUTPUT);
     project.write("later.yaml", "overlay: 1.0.0\nactions: []\n");
@@ -362,7 +378,8 @@ fn an_error_body_of_another_type_makes_a_union() {
         let document = json!({ key: version, "info": info, "paths": paths }).to_string();
 
         let name = format!("union-{version}");
-        let project = Project::new(&name, &document, constant(400, json!({ "code": 400 })));
+        let project = Project::new(&name, &document, constant(400, json!({ "code": 400 })))
+            .after_success(|_| Reply::empty(204));
         project.round_trip();
         assert!(project.read(OUTPUT).contains("ObservedBadRequest"), "{}", project.read(OUTPUT));
 
@@ -403,6 +420,7 @@ fn the_schema_of_an_error_is_named_after_its_status_or_operation() {
         "/c" => Reply::json(400, &json!({ "detail": "No." })),
         _ => Reply::empty(404),
     });
+    let project = project.after_success(|_| Reply::empty(204));
     project.round_trip();
 
     let overlay = project.read(OUTPUT);

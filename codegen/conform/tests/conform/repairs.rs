@@ -75,6 +75,13 @@ fn answering(document: &str, status: u16, body: &str) -> Project {
     })
 }
 
+/// A project whose `Value` is the schema of a 404, which has this body.
+fn failing(value: &str, body: &str) -> Project {
+    let statuses = "'204': { description: Done. }, '404'";
+    let document = document("3.1.0", value, None).replace("'200'", statuses);
+    answering(&document, 404, body).after_success(|_| Reply::empty(204))
+}
+
 /// Asserts that one run repairs the document, and that a tolerant client then has `code`.
 fn assert_repaired(project: &Project, code: &str) {
     let omissions = project.run(&[], OUTPUT).written.omissions;
@@ -93,7 +100,7 @@ fn assert_repaired(project: &Project, code: &str) {
 /// Asserts that a run writes no action, and gives this reason, or none.
 pub(crate) fn assert_left(project: &Project, reason: &str) {
     let written = project.run(&[], OUTPUT).written;
-    let context = format!("{}\n{}\n{written:?}", project.read(DOCUMENT), project.read(OUTPUT));
+    let context = format!("{}\n{written:?}", project.read(DOCUMENT));
     assert_eq!(written.actions, 0, "{context}");
     assert_eq!(written.omissions.is_empty(), reason.is_empty(), "{context}");
     assert!(written.omissions.concat().contains(reason), "{context}");
@@ -318,7 +325,9 @@ fn a_page_keeps_its_list_if_an_error_shares_its_schema() {
             .replace("'200': {", "'200': &page {")
             .replace(" } }\ncomponents", ", '404': *page } }\ncomponents")
             .replace(" } }\ndefinitions", ", '404': *page } }\ndefinitions");
-        assert_left(&answering(&document, 404, r#"{"a":7}"#), "loses its pager");
+        let project = answering(&document, 404, r#"{"a":7}"#)
+            .after_success(|_| Reply::json(200, &serde_json::json!({ "a": [] })));
+        assert_left(&project, "loses its pager");
     }
 }
 
@@ -335,8 +344,7 @@ fn the_list_of_a_resource_or_an_error_becomes_a_union() {
         assert_repaired(&answering(&resource, 200, body), "Integer(i64)");
     }
 
-    let error = document("3.1.0", &with_property("$Tags"), None).replace("'200'", "'404'");
-    let project = answering(&error, 404, r#"{"a":7}"#);
+    let project = failing(&with_property("$Tags"), r#"{"a":7}"#);
     project.run(&[], OUTPUT);
     assert!(project.read(OUTPUT).contains("anyOf"), "{}", project.read(OUTPUT));
 }
@@ -352,8 +360,7 @@ fn an_item_of_a_paged_list_is_not_taken_for_the_page() {
 
 #[test]
 fn an_unrelated_object_is_repaired_in_an_error_response() {
-    let document = document("3.1.0", &with_property("{ type: string }"), None);
-    let project = answering(&document.replace("'200'", "'404'"), 404, r#"{"error":"gone"}"#);
+    let project = failing(&with_property("{ type: string }"), r#"{"error":"gone"}"#);
     project.run(&[], OUTPUT);
     assert!(project.read(OUTPUT).contains("Value.required"), "{}", project.read(OUTPUT));
 }

@@ -87,7 +87,7 @@ fn conform(
 ) -> (Vec<String>, usize) {
     let (document, hints) = Document::open(DocumentInput::new(path).overlays(overlays)).unwrap();
     let selection = Selection::new(&document, &hints, &OPERATIONS.map(String::from), &[]).unwrap();
-    let overlay = Overlay::open(output, &hints, overlays).unwrap().including_unsuccessful();
+    let overlay = Overlay::open(output, &hints, overlays).unwrap();
     let options = Options {
         calls: Calls::All,
         requests: 150,

@@ -138,6 +138,11 @@ pub(crate) fn exists(path: &Path) -> bool {
     path.symlink_metadata().is_ok()
 }
 
+/// Reads the `Cargo.toml` in a directory. Like Cargo, it only accepts UTF-8.
+pub(crate) fn read_manifest(folder: &Path) -> Option<toml::Table> {
+    std::fs::read_to_string(folder.join("Cargo.toml")).ok()?.parse().ok()
+}
+
 /// The entries of all tables of dependencies in a manifest, also those for a platform.
 pub(crate) fn dependencies(
     manifest: &toml::Table,
@@ -190,8 +195,7 @@ pub(crate) fn is_member_of_workspace(folder: &Path) -> bool {
 pub(crate) fn workspace_of_member(folder: &Path) -> Option<PathBuf> {
     let folder = normalized(folder);
     let root = folder.ancestors().skip(1).find(|root| {
-        let manifest = std::fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default();
-        let manifest: toml::Table = manifest.parse().unwrap_or_default();
+        let manifest = read_manifest(root).unwrap_or_default();
         let listed = |key: &str| {
             let list =
                 manifest.get("workspace").and_then(|workspace| workspace.get(key)?.as_array());

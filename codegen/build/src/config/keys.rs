@@ -106,7 +106,7 @@ impl Config {
         build.settings.is_sdk = *sdk;
         build.settings.is_tolerant = *tolerant || *sdk;
         build.settings.enums = enums.map(Enums::from);
-        self.select(&mut build.settings);
+        build = self.select(build);
         build.settings.idempotent.clone_from(&idempotent.0);
         build.settings.kubernetes_version = *kubernetes_version;
         build = prost.iter().cloned().fold(build, Build::prost);
@@ -118,9 +118,11 @@ impl Config {
         with_client(build, *client, progenitor.as_ref())
     }
 
-    pub(crate) fn select(&self, settings: &mut crate::settings::Settings) {
-        settings.selection.tags.clone_from(&self.tag.0);
-        settings.selection.operations.clone_from(&self.operation.0);
+    /// Limits a build to the operations that these options select.
+    pub fn select(&self, mut build: Build) -> Build {
+        build.settings.selection.tags.clone_from(&self.tag.0);
+        build.settings.selection.operations.clone_from(&self.operation.0);
+        build
     }
 
     /// Gives `check` and `publish` the side effects of the keys that they don't follow.

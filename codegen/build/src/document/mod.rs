@@ -54,13 +54,6 @@ impl DocumentInput {
         self
     }
 
-    /// Does nothing, like [`Build::interface`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn interface(self, _: crate::Interface) -> Self {
-        self
-    }
-
     /// Names the operations as a crate with these options does, for the CLI.
     #[doc(hidden)]
     pub fn with_names_of(self, config: &Config) -> Result<Self, String> {
@@ -71,9 +64,8 @@ impl DocumentInput {
     /// Keeps only the operations that a crate with these options selects, for the CLI.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_selection_of(mut self, config: &Config) -> Self {
-        config.select(&mut self.settings);
-        self
+    pub fn with_selection_of(self, config: &Config) -> Self {
+        Self { settings: config.select(Build { settings: self.settings }).settings }
     }
 }
 

@@ -60,16 +60,17 @@ impl Repair<'_> {
 
         // The run may append to one of these overlays.
         let generated = source.load_selected(&source.files.overlays);
-        let first = self.pass(subject, &overlay, &plans, &interruption)?;
+        let first = self.pass(&subject.document, &overlay, &plans, &interruption)?;
         // The responses at a corrected path haven't been seen yet. The other operations run again,
         // since they supply its IDs, need them, or delete what it creates.
         let mut second = None;
         if !first.written.moved.is_empty() && !interruption.load(Ordering::Relaxed) {
             let (document, hints) = self.load_repaired()?;
             let selection = subject.selection.after_moves(&first.written.moved);
-            let moved = Subject { document, hints, selection };
-            let overlay = Overlay::open(path, &moved.hints, &self.overlays())?;
-            second = Some(self.pass(&moved, &overlay, &plans, &interruption)?);
+            let overlay = Overlay::open(path, &hints, &self.overlays())?;
+            let moved = |plan: &Plan| plan.clone().select(selection.clone()).hints(hints.clone());
+            let plans: Vec<Plan> = plans.iter().map(moved).collect();
+            second = Some(self.pass(&document, &overlay, &plans, &interruption)?);
         }
 
         let passes: Vec<&Pass> = [&first].into_iter().chain(&second).collect();
@@ -110,21 +111,20 @@ impl Repair<'_> {
         plans.collect()
     }
 
-    /// Runs each plan on the subject's operations, and writes the actions for all responses.
+    /// Runs each plan, and writes the actions for all responses.
     fn pass(
         &self,
-        subject: &Subject,
+        document: &Document,
         overlay: &Overlay,
         plans: &[Plan],
         interruption: &Arc<AtomicBool>,
     ) -> Result<Pass, String> {
         let mut reports = Vec::new();
         for plan in plans {
-            let plan = plan.clone().select(subject.selection.clone()).hints(subject.hints.clone());
-            let plan = plan.record(overlay).interrupt_on(Arc::clone(interruption));
+            let plan = plan.clone().record(overlay).interrupt_on(Arc::clone(interruption));
             // Such a report prints nothing before it is finished.
             let mut report = Report::new(http::Format::Json);
-            plan.check_server(self.client, &subject.document, &mut report)
+            plan.check_server(self.client, document, &mut report)
                 .map_err(|error| error.to_string())?;
             reports.push(report);
             if interruption.load(Ordering::Relaxed) {

@@ -8,7 +8,7 @@ use toml_edit::{Array, DocumentMut, InlineTable, Item, Table, TableLike, Value};
 use super::needs::{Dependency, Needs};
 use super::place::Place;
 use crate::changes::Changes;
-use crate::project::{is_member_of_workspace, normalized};
+use crate::project::{is_member_of_workspace, normalized, read_manifest};
 
 /// The generated crate, as a manifest names it.
 pub(super) struct Entry<'a> {
@@ -72,16 +72,13 @@ fn text_like(manifest: &DocumentMut, original: &str) -> String {
 /// The crates in `[workspace.dependencies]`, if the package takes anything from its workspace. That
 /// shows that it is a member.
 fn inherited_names(package: &Path) -> Vec<String> {
-    let read = |folder: &Path| -> Option<toml::Table> {
-        std::fs::read_to_string(folder.join("Cargo.toml")).ok()?.parse().ok()
-    };
     let names = || {
-        let own = read(package)?;
+        let own = read_manifest(package)?;
         let tables = ["package", "dependencies"].map(|key| own.get(key)?.as_table());
         let mut values = tables.into_iter().flatten().flat_map(toml::Table::values);
         values.find(|value| value.get("workspace").is_some())?;
 
-        let root = read(&Workspace::around(package).ok()?.root)?;
+        let root = read_manifest(&Workspace::around(package).ok()?.root)?;
         Some(root.get("workspace")?.get("dependencies")?.as_table()?.keys().cloned().collect())
     };
     names().unwrap_or_default()

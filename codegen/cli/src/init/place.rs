@@ -76,8 +76,8 @@ fn existing_project() -> Result<Option<PathBuf>, String> {
     let Some(folder) = project::nearest_manifest(here) else { return Ok(None) };
     let folder = PathBuf::from(relative(&folder, here)?);
     if folder != here {
-        let text = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
-        let is_virtual = text.parse::<toml::Table>().is_ok_and(|own| !own.contains_key("package"));
+        let is_virtual =
+            project::read_manifest(&folder).is_some_and(|own| !own.contains_key("package"));
         if is_virtual || is_member_of_workspace(here) {
             return Ok(None);
         }
@@ -107,8 +107,7 @@ fn is_unfinished(folder: &Path, project: &Project) -> bool {
 
 /// Returns true if the package or workspace at `root` lists the crate in `folder` as a dependency.
 fn has_path_dependency(root: &Path, folder: &Path) -> bool {
-    let text = std::fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default();
-    let manifest: toml::Table = text.parse().unwrap_or_default();
+    let manifest = project::read_manifest(root).unwrap_or_default();
     let shared = manifest.get("workspace").and_then(toml::Value::as_table);
     let entries = shared.into_iter().chain([&manifest]).flat_map(project::dependencies);
     let mut paths = entries.filter_map(|(_, entry)| entry.get("path")?.as_str());

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{Config, Contract, Owner, Purpose};
+use counterpart_build::config::{Contract, Owner, Purpose};
 use counterpart_build::{Build, Diff, Include};
 
 use super::overlay_rules::{Decision, Role, Situation, decide};
@@ -48,8 +48,8 @@ impl Versions {
         // A named document is compared as a whole, whichever crates use it.
         let project = self.new.owner.as_ref().filter(|_| self.new.situation.role == Role::Project);
         if let Some(client) = project.filter(|owner| !owner.has_server()) {
-            old = with_selection(old, self.old.options().unwrap_or(&client.options));
-            new = with_selection(new, &client.options);
+            old = self.old.options().unwrap_or(&client.options).select(old);
+            new = client.options.select(new);
         }
         Ok(new.diff_with_ids(&old, ids)?)
     }
@@ -89,10 +89,6 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
         Some(options) => options.apply(build, Purpose::Compare),
         None => Ok(build),
     }
-}
-
-fn with_selection(build: Build, options: &Config) -> Build {
-    options.operation.0.iter().fold(options.tag.0.iter().fold(build, Build::tag), Build::operation)
 }
 
 /// The argument of a version. `REVISION:` takes the path of the other one, if that has any.

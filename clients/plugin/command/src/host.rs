@@ -1,21 +1,21 @@
 //! Files and providers that commands use.
 
 use std::fs::File;
-use std::io::Read;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use counterpart_clients::console::{Failure, LockFlag};
 use counterpart_clients::journal::LockWait;
 use counterpart_clients::private_directory;
+use counterpart_files::{decode_text, read_at_most};
 use counterpart_yaml::{Problem, Severity};
 
 use crate::arguments::Common;
 use crate::config::{Configuration, Environment, stack_name};
 use crate::reporter::Reporter;
 
-/// Largest configuration file, in bytes.
-const MAX_SIZE: u64 = 1 << 20;
+/// Largest configuration file, in MiB.
+const MAX_MIB: u64 = 1;
 
 /// The configuration file, and the files next to it: the lock file of the providers, and the states
 /// of the stacks.
@@ -54,17 +54,9 @@ impl Host {
             Failure::usage(format!("failed to read the configuration file `{path}`: {error}"))
         };
 
-        let mut bytes = Vec::new();
-        let size = File::open(&self.file)
-            .and_then(|file| file.take(MAX_SIZE + 1).read_to_end(&mut bytes))
+        let text = File::open(&self.file)
+            .and_then(|file| decode_text(&read_at_most(file, MAX_MIB)?))
             .map_err(unreadable)?;
-        if size as u64 > MAX_SIZE {
-            return Err(Failure::usage(format!(
-                "the configuration file `{path}` is larger than 1 MiB"
-            )));
-        }
-
-        let text = counterpart_files::decode_text(&bytes).map_err(unreadable)?;
         match Configuration::read(&text) {
             Ok(configuration) => Ok(Project { host: self, configuration }),
             Err(problems) => Err(self.invalid(&problems)),

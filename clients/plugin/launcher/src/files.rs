@@ -17,12 +17,7 @@ pub(crate) fn read_small_file(path: &Path) -> io::Result<String> {
 
 /// Reads at most 1 MiB of text.
 pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
-    let mut bytes = Vec::new();
-    source.take(MAX_TEXT_SIZE + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > MAX_TEXT_SIZE {
-        return Err(io::Error::other("larger than 1 MiB"));
-    }
-    counterpart_files::decode_text(&bytes)
+    counterpart_files::decode_text(&counterpart_files::read_at_most(source, MAX_TEXT_SIZE >> 20)?)
 }
 
 /// Treats a file that does not exist as removed.

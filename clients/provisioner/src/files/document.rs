@@ -2,10 +2,11 @@
 //! positions.
 
 use std::fmt;
-use std::io::{self, Read};
+use std::fs::File;
 use std::path::Path;
 
 use counterpart_clients::console::printable;
+use counterpart_files::{decode_text, read_at_most};
 use counterpart_yaml::{Node, Position, Problem, ReadOptions, Severity};
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{ValidationError, Validator};
@@ -15,7 +16,7 @@ use serde_json::Value;
 use super::external::{Externals, read_externals};
 use crate::reference::{has_reference, join};
 
-const MAX_FILE_BYTES: u64 = 64 << 20;
+const MAX_FILE_MIB: u64 = 64;
 
 /// All problems of the application file and the catalogue, one a line.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,7 +52,7 @@ impl Document {
             problems: Vec::new(),
         };
         let mut tagged = Vec::new();
-        match read_text(path) {
+        match File::open(path).and_then(|file| decode_text(&read_at_most(file, MAX_FILE_MIB)?)) {
             Ok(text) => {
                 let options = ReadOptions::default().with_aliases().with_tags(&mut tagged);
                 document.root = options.read(&text, &mut document.problems);
@@ -178,16 +179,6 @@ impl Document {
         self.problems.dedup();
         self.problems.into_iter().map(move |problem| format!("{}:{problem}", self.name))
     }
-}
-
-fn read_text(path: &Path) -> io::Result<String> {
-    let mut bytes = Vec::new();
-    if std::fs::File::open(path)?.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64
-        > MAX_FILE_BYTES
-    {
-        return Err(io::Error::other(format!("it is larger than {} MiB", MAX_FILE_BYTES >> 20)));
-    }
-    counterpart_files::decode_text(&bytes)
 }
 
 fn depends_on_text(error: &ValidationError<'_>) -> bool {

@@ -14,7 +14,7 @@
 
 use std::ffi::OsString;
 use std::fs::{self, DirBuilder, File};
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
 /// A temporary file is named `.NAME.XXXXXX.partial`, so that concurrent writers don't share one.
@@ -30,6 +30,15 @@ pub fn read_text(path: impl AsRef<Path>) -> io::Result<String> {
 /// encoding. They become U+FFFD, which a PEM parser rejects anywhere else.
 pub fn read_pem(path: impl AsRef<Path>) -> io::Result<String> {
     Ok(encoding_rs::UTF_8.decode(&fs::read(path)?).0.into_owned())
+}
+
+/// Reads to the end, or fails if there are more than `mebibytes` MiB.
+pub fn read_at_most(source: impl Read, mebibytes: u64) -> io::Result<Vec<u8>> {
+    let (limit, mut bytes) = (mebibytes << 20, Vec::new());
+    if source.take(limit + 1).read_to_end(&mut bytes)? as u64 > limit {
+        return Err(io::Error::other(format!("it is larger than {mebibytes} MiB")));
+    }
+    Ok(bytes)
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, which PowerShell writes. The mark is removed,
@@ -151,6 +160,13 @@ mod tests {
         }
         assert_eq!(decoded(b"caf\xe9").unwrap_err(), "not valid UTF-8");
         assert_eq!(decoded(b"\xff\xfea\0b").unwrap_err(), "not valid UTF-16LE");
+    }
+
+    #[test]
+    fn reading_stops_just_past_the_limit() {
+        assert_eq!(read_at_most(io::repeat(0).take(2 << 20), 2).unwrap().len(), 2 << 20);
+        let error = read_at_most(io::repeat(0), 2).unwrap_err();
+        assert_eq!(error.to_string(), "it is larger than 2 MiB");
     }
 
     #[test]

@@ -4,13 +4,12 @@
 
 use std::env::{self, VarError};
 use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 
 use crate::{Problem, Tagged};
 
-/// Largest file with a secret, in bytes.
-const MAX_SIZE: u64 = 1 << 20;
+/// Largest file with a secret, in MiB.
+const MAX_MIB: u64 = 1;
 
 /// The source of a secret.
 #[derive(Debug, Clone)]
@@ -89,11 +88,8 @@ fn read_variable(name: &str) -> Result<String, String> {
 }
 
 fn read_file(path: &Path) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(MAX_SIZE + 1).read_to_end(&mut bytes));
-    if read.map_err(|error| format!("cannot be read: {error}"))? as u64 > MAX_SIZE {
-        return Err("is larger than 1 MiB".to_owned());
-    }
+    let read = File::open(path).and_then(|file| counterpart_files::read_at_most(file, MAX_MIB));
+    let bytes = read.map_err(|error| format!("cannot be read: {error}"))?;
     let text = counterpart_files::decode_text(&bytes).map_err(|error| format!("is {error}"))?;
     // No variable or argument can hold it.
     if text.contains('\0') {
@@ -120,7 +116,7 @@ mod tests {
             (b"\xff\xfew\0", Ok("w")),
             (b"caf\xe9", Err("is not valid UTF-8")),
             (b"w\0o\0", Err("contains a null character; save it as UTF-8")),
-            (&vec![b'x'; (1 << 20) + 1], Err("is larger than 1 MiB")),
+            (&vec![b'x'; (1 << 20) + 1], Err("cannot be read: it is larger than 1 MiB")),
         ] {
             std::fs::write(file.path(), content).unwrap();
             assert_eq!(read_file(file.path()), expected.map(str::to_owned).map_err(str::to_owned));

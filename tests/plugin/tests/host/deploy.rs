@@ -58,7 +58,7 @@ fn a_phase_gets_its_inputs_unchanged_and_is_recorded() {
     File::create(world.path("inputs")).unwrap().set_len((16 << 20) + 1).unwrap();
     let oversized =
         world.command(&["deploy", "staging", "migrate", "--inputs", "inputs"]).output().unwrap();
-    assert!(String::from_utf8_lossy(&oversized.stderr).contains("exceeds 16 MiB"), "{oversized:?}");
+    assert!(String::from_utf8_lossy(&oversized.stderr).contains("than 16 MiB"), "{oversized:?}");
     fs::remove_file(world.path("inputs")).unwrap();
 
     let file = fs::read_to_string(world.path("counterpart.yaml")).unwrap();

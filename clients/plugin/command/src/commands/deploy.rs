@@ -1,10 +1,11 @@
 //! `deploy`: one phase of a deployment, which the provider defines and runs.
 
 use std::fs::File;
-use std::io::{self, Read};
+use std::io;
 use std::path::Path;
 
 use counterpart_clients::console::{Failure, Risk, RiskFlags};
+use counterpart_files::read_at_most;
 use counterpart_plugin_launcher::transcode;
 use plugin_deploy::method::DEPLOY_APP_PHASE;
 use plugin_deploy::types::{DeployAppPhaseRequest, deploy_app_phase_event};
@@ -16,8 +17,8 @@ use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
 
-/// Largest inputs, in bytes. They share a message with the state of the stack.
-const MAX_INPUTS: u64 = 16 << 20;
+/// Largest inputs, in MiB. They share a message with the state of the stack.
+const MAX_INPUTS_MIB: u64 = 16;
 
 pub(super) async fn deploy(project: &Project, arguments: &Deploy) -> Result<(), Failure> {
     let inputs = arguments.inputs.as_deref().map(read_inputs).transpose()?.unwrap_or_default();
@@ -55,22 +56,14 @@ pub(super) async fn deploy(project: &Project, arguments: &Deploy) -> Result<(), 
 }
 
 fn read_inputs(path: &Path) -> Result<Vec<u8>, Failure> {
-    let mut inputs = Vec::new();
     let read = if path == Path::new("-") {
-        io::stdin().take(MAX_INPUTS + 1).read_to_end(&mut inputs)
+        read_at_most(io::stdin(), MAX_INPUTS_MIB)
     } else {
-        File::open(path).and_then(|file| file.take(MAX_INPUTS + 1).read_to_end(&mut inputs))
+        File::open(path).and_then(|file| read_at_most(file, MAX_INPUTS_MIB))
     };
-    let path = path.display();
-    match read {
-        Err(error) => {
-            Err(Failure::usage(format!("failed to read the inputs file `{path}`: {error}")))
-        }
-        Ok(size) if size as u64 > MAX_INPUTS => {
-            Err(Failure::usage(format!("the inputs file `{path}` exceeds 16 MiB")))
-        }
-        Ok(_) => Ok(inputs),
-    }
+    read.map_err(|error| {
+        Failure::usage(format!("failed to read the inputs file `{}`: {error}", path.display()))
+    })
 }
 
 impl From<deploy_app_phase_event::Event> for Event {

@@ -158,7 +158,7 @@ impl Address {
         // A parameter would replace all hosts. An empty host becomes such a parameter.
         let is_replaced =
             |url: Url| url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr");
-        let is_unclear = |url: &String| parse_url(url).is_ok_and(is_replaced);
+        let is_unclear = |url: &String| parse_url(url, variable).is_ok_and(is_replaced);
         if !others.is_empty() && urls.iter().any(is_unclear) {
             Err(AddressError::new(HOST_LIST))
         } else {
@@ -170,7 +170,7 @@ impl Address {
         text: &str,
         variable: &dyn Fn(&str) -> Option<String>,
     ) -> Result<Self, AddressError> {
-        let mut url = parse_url(text)?;
+        let mut url = parse_url(text, variable)?;
         let mut parameters = Parameters::read(&url)?;
         check_variables(variable)?;
         let name = parameters
@@ -221,21 +221,21 @@ impl FromStr for Address {
     }
 }
 
-fn parse_url(text: &str) -> Result<Url, AddressError> {
+fn parse_url(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Url, AddressError> {
     const EXPECTED: &str = "expected `postgres://USER:PASSWORD@HOST:PORT/DATABASE`; characters \
                             such as `/`, `?`, `#` and `@` in a password must be percent-encoded";
     // An unencoded character ends the password early, and its rest would be printed as a host or
     // database.
     let is_whole =
         |url: &Url| url.has_authority() && url.fragment().is_none() && !url.path().contains('@');
-    let url = Url::parse(text.trim()).ok().or_else(|| parse_without_host(text.trim()));
+    let url = Url::parse(text.trim()).ok().or_else(|| parse_without_host(text.trim(), variable));
     url.filter(|url| Address::is_url(text) && is_whole(url))
         .ok_or_else(|| AddressError::new(EXPECTED))
 }
 
 /// Reads a URL such as `postgres://team@/state?host=/run/postgresql`. Only libpq allows a user or a
 /// port without a host.
-fn parse_without_host(text: &str) -> Option<Url> {
+fn parse_without_host(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Option<Url> {
     let (scheme, rest) = text.split_once("://")?;
     let (authority, tail) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
     let (credentials, port) = authority.split_at(authority.rfind('@').map_or(0, |at| at + 1));
@@ -249,7 +249,7 @@ fn parse_without_host(text: &str) -> Option<Url> {
         |key: &str| Some(url.query_pairs().find(|(name, _)| name == key)?.1.into_owned());
     if parameter("host").is_none() {
         let host = parameter("hostaddr")
-            .or_else(|| std::env::var("PGHOSTADDR").ok().filter(|address| !address.is_empty()))
+            .or_else(|| variable("PGHOSTADDR"))
             .unwrap_or_else(|| PgConnectOptions::new_without_pgpass().get_host().to_owned());
         url.query_pairs_mut().append_pair("host", &host);
     }
@@ -435,6 +435,13 @@ mod tests {
         }
         assert!(mode("", &[("PGSSLMODE", "verify_full")]).contains("PGSSLMODE"));
         assert!(mode("", &[("PGCHANNELBINDING", "require")]).contains("PGCHANNELBINDING"));
+    }
+
+    #[test]
+    fn a_url_without_a_host_uses_the_numeric_address_from_the_environment() {
+        let variable = |name: &str| (name == "PGHOSTADDR").then(|| "192.0.2.7".to_owned());
+        let address = Address::parse("postgres://shop@/shop", &variable).unwrap();
+        assert_eq!(address.options().get_host(), "192.0.2.7");
     }
 
     #[test]

@@ -175,23 +175,7 @@ fn consists_of(part: &str, plain: &ByteSet, characters: Characters) -> bool {
 
 /// Whether the percent-encoded bytes of a text form whole characters.
 fn escapes_are_utf8(text: &str) -> bool {
-    let mut pending = [0; 4];
-    let mut length = 0;
-    for escape in text.split('%').skip(1) {
-        let Some(byte) = escape.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok())
-        else {
-            return false;
-        };
-        let Some(slot) = pending.get_mut(length) else { return false };
-        *slot = byte;
-        length += 1;
-        if pending.get(..length).is_some_and(|bytes| str::from_utf8(bytes).is_ok()) {
-            length = 0;
-        } else if escape.len() > 2 {
-            return false;
-        }
-    }
-    length == 0
+    percent_encoding::percent_decode_str(text).decode_utf8().is_ok()
 }
 
 /// Noncharacters and specials, which `ucschar` of RFC 3987 leaves out.

@@ -64,3 +64,26 @@ fn patterns_with_too_many_states_count_as_changed() {
         ["request-pattern-changed", "response-pattern-changed"]
     );
 }
+
+#[test]
+fn changes_in_a_cycle_are_in_depth_first_order_and_reach_every_operation() {
+    const COUNT: usize = 70;
+    let version = |limit: u32| {
+        let properties = |at: usize| {
+            let next = reference("S", (at + COUNT - 1) % COUNT);
+            format!("id: {{ type: string, maxLength: {limit} }}, next: {next}")
+        };
+        let second = format!(
+            "/b: {{ put: {{ requestBody: {{ content: {{ application/json: {{ schema: {} }} }} }}, \
+             responses: {{ '204': {{ description: '' }} }} }} }}",
+            reference("S", 7)
+        );
+        let end = "}, components:";
+        document("S", COUNT, properties).replace(end, &format!(", {second} {end}"))
+    };
+
+    let report = compare(&version(9), &version(3));
+    let found = report.changes.iter().map(|change| (change.place.clone(), change.operations.len()));
+    let expected = (0..COUNT).map(|at| (format!("property S{}.id", (COUNT - at) % COUNT), 2));
+    assert_eq!(found.collect::<Vec<_>>(), expected.collect::<Vec<_>>());
+}

@@ -156,3 +156,57 @@ fn types_that_derive_serde_do_not_also_get_proto_json() {
         ["Money", "Money.Unit"]
     );
 }
+
+/// The generated code for a proto file, without whitespace.
+fn code_for(case: &str, proto: &str) -> String {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{case}.proto"));
+    std::fs::write(&file, proto).unwrap();
+    generate(&Build::new(file)).unwrap().split_whitespace().collect()
+}
+
+#[test]
+fn messages_with_very_many_paths_are_generated() {
+    let level =
+        |at: usize| format!("message M{at} {{ oneof kind {{ M{0} a = 1; M{0} b = 2; }} }}", at + 1);
+    let levels: String = (0..60).map(level).collect();
+    let code = code_for("levels", &format!("syntax = 'proto3'; {levels} message M60 {{}}"));
+    assert!(
+        code.contains("(Clone,Copy,PartialEq,Eq,Hash,::prost::Message)]pubstructM0{"),
+        "{code}"
+    );
+}
+
+#[test]
+fn boxes_traits_and_paths_follow_from_the_fields() {
+    let code = code_for(
+        "linked",
+        "syntax = 'proto2'; package a.b; import 'google/protobuf/timestamp.proto';
+        message Point { optional double x = 1; optional google.protobuf.Timestamp at = 2; }
+        message Pin { optional Point point = 1; }
+        message Tag { repeated int32 codes = 1; }
+        message Label { optional Tag tag = 1; }
+        message Tree {
+          message Leaf { optional Tree tree = 1; optional Leaf next = 2; }
+          optional Leaf leaf = 1;
+          oneof kind { Leaf other = 2; Pin pin = 3; }
+        }
+        message Park { optional Tree.Leaf leaf = 1; optional group Gate = 2 { optional Park park = 3; } }",
+    );
+    let (option, boxed) = ("::core::option::Option", "::prost::alloc::boxed::Box");
+    for expected in [
+        "(Clone,Copy,PartialEq,::prost::Message)]pubstructPin{".to_owned(),
+        "(Clone,PartialEq,Eq,Hash,::prost::Message)]pubstructLabel{".to_owned(),
+        "(Clone,PartialEq,::prost::Message)]pubstructPark{".to_owned(),
+        format!("pubat:{option}<::prost_types::Timestamp>"),
+        format!("publeaf:{option}<{boxed}<tree::Leaf>>"),
+        format!("pubtree:{option}<{boxed}<super::Tree>>"),
+        format!("pubnext:{option}<{boxed}<Leaf>>"),
+        format!("Other({boxed}<Leaf>)"),
+        "Pin(super::Pin)".to_owned(),
+        format!("publeaf:{option}<tree::Leaf>"),
+        format!("pubgate:{option}<{boxed}<park::Gate>>"),
+        format!("pubpark:{option}<super::Park>"),
+    ] {
+        assert!(code.contains(&expected), "{expected} in {code}");
+    }
+}

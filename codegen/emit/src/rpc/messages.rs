@@ -9,7 +9,7 @@ use prost_types::{DescriptorProto, EnumDescriptorProto, FileDescriptorSet};
 
 use super::comments::Comments;
 use super::folder::{file_stem, path, sheet};
-use super::{Input, aliases, redacted};
+use super::{Input, aliases, redacted, stand_ins};
 use crate::options::File;
 use crate::print::{NO_WRAP, Sheet, literal, template};
 
@@ -57,7 +57,7 @@ pub(super) fn message_files(
 /// Returns prost's code for each package.
 fn run_prost(
     contract: &Contract,
-    set: FileDescriptorSet,
+    mut set: FileDescriptorSet,
 ) -> Result<HashMap<Module, String>, String> {
     let mut config = Config::new();
     config.skip_debug(redacted::messages_with_secrets(contract));
@@ -72,6 +72,7 @@ fn run_prost(
     for unused in unused_types(contract, &set) {
         config.extern_path(format!(".{unused}"), "::unused");
     }
+    stand_ins::insert(contract, &mut set, &mut config);
     let mut requests = Vec::new();
     for mut file in set.file {
         file.service.clear();

@@ -6,8 +6,8 @@
 //! - `standard` generates ordinary services.
 //! - `client`, `server`, `code`, `error`, `event`, `method` and `problem` each generate one module
 //!   of a strict service, which uses Counterpart's proto options. `transport` runs tonic for them.
-//! - `messages` runs prost, with help from `aliases` and `comments`. `json`, `redacted` and
-//!   `validation` implement additional traits for its types.
+//! - `messages` runs prost, with help from `aliases`, `comments` and `stand_ins`. `json`,
+//!   `redacted` and `validation` implement additional traits for its types.
 //! - `root`, `manifest` and `descriptors` generate the rest of the crate.
 
 mod aliases;
@@ -30,6 +30,7 @@ mod root;
 mod rust_type;
 mod server;
 mod settings;
+mod stand_ins;
 mod standard;
 mod transport;
 mod validation;

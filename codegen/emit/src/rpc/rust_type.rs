@@ -1,7 +1,5 @@
 //! Rust types of messages and fields.
 
-use std::collections::BTreeSet;
-
 use counterpart_model::rpc::{
     Cardinality, Contract, EventVariant, Field, FieldKind, Scalar, TypeName, path_matches,
 };
@@ -39,11 +37,8 @@ pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String 
             format!("std::collections::{map}<{key}, {one}>")
         }
         Cardinality::Implicit if !matches!(field.kind, FieldKind::Message(_)) => one,
-        Cardinality::Implicit | Cardinality::Optional => {
-            let ty = boxed(contract, holder, &field.kind, one);
-            format!("Option<{ty}>")
-        }
-        Cardinality::Required => boxed(contract, holder, &field.kind, one),
+        Cardinality::Implicit | Cardinality::Optional => format!("Option<{}>", boxed(field, one)),
+        Cardinality::Required => boxed(field, one),
     }
 }
 
@@ -55,15 +50,16 @@ pub(super) fn item(contract: &Contract, holder: &str, field: &Field) -> String {
 /// Returns an event's payload type. `holder` is the event message's full name.
 pub(super) fn event(contract: &Contract, holder: &str, variant: &EventVariant) -> String {
     let one = element(contract, &format!("{holder}.{}", variant.name.wire), &variant.kind);
-    boxed(contract, holder, &variant.kind, one)
+    let mut fields = contract.message(holder).into_iter().flat_map(|message| &message.fields);
+    match fields.find(|field| field.name.wire == variant.name.wire) {
+        Some(field) => boxed(field, one),
+        None => one,
+    }
 }
 
-/// Wraps a type in `Box` if it's recursive, as prost does.
-fn boxed(contract: &Contract, holder: &str, kind: &FieldKind, one: String) -> String {
-    match kind {
-        FieldKind::Message(name) if leads_to(contract, &name.wire, holder) => format!("Box<{one}>"),
-        _ => one,
-    }
+/// Wraps a field's type in `Box` if it's recursive, as prost does.
+fn boxed(field: &Field, one: String) -> String {
+    if field.boxed { format!("Box<{one}>") } else { one }
 }
 
 /// Returns the type of a single value. `field` is the field's full name.
@@ -94,28 +90,4 @@ fn scalar(scalar: Scalar) -> &'static str {
         Scalar::String => "String",
         Scalar::Bytes => "Vec<u8>",
     }
-}
-
-/// Returns true if one message contains another at any depth, ignoring lists and maps.
-fn leads_to(contract: &Contract, from: &str, to: &str) -> bool {
-    let mut seen = BTreeSet::new();
-    let mut open = vec![from.to_owned()];
-    while let Some(next) = open.pop() {
-        if next == to {
-            return true;
-        }
-        let Some(message) = contract.message(&next).filter(|_| seen.insert(next.clone())) else {
-            continue;
-        };
-        for field in &message.fields {
-            let single = matches!(
-                field.cardinality,
-                Cardinality::Implicit | Cardinality::Optional | Cardinality::Required
-            );
-            if let (true, FieldKind::Message(name)) = (single, &field.kind) {
-                open.push(name.wire.clone());
-            }
-        }
-    }
-    false
 }

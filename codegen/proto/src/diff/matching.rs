@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use prost_reflect::{FileDescriptor, ServiceDescriptor};
+use prost_reflect::{FileDescriptor, MethodDescriptor, ServiceDescriptor};
 
 use super::field::{Field, pair_fields};
 use super::version::{Type, Version};
@@ -47,11 +47,8 @@ impl Matching {
         }
         for service in &old.services {
             let Some(successor) = matching.service(service, new) else { continue };
-            for method in service.methods() {
-                let Some(same) = successor.methods().find(|same| same.name() == method.name())
-                else {
-                    continue;
-                };
+            for (method, same) in pair_methods(service, successor) {
+                let Some(same) = same else { continue };
                 for [before, after] in
                     [[method.input(), same.input()], [method.output(), same.output()]]
                 {
@@ -206,4 +203,14 @@ fn members(one: &Type) -> Vec<(i64, String)> {
             enumeration.values().map(|value| (value.number().into(), short(value.name()))).collect()
         }
     }
+}
+
+/// Each method of an old service, with the new service's method of the same name.
+pub(super) fn pair_methods(
+    old: &ServiceDescriptor,
+    new: &ServiceDescriptor,
+) -> Vec<(MethodDescriptor, Option<MethodDescriptor>)> {
+    let mut by_name: BTreeMap<String, MethodDescriptor> =
+        new.methods().map(|method| (method.name().to_owned(), method)).collect();
+    old.methods().map(|method| (method.clone(), by_name.remove(method.name()))).collect()
 }

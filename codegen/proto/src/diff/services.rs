@@ -8,6 +8,7 @@ use prost_reflect::{
 
 use super::difference::{Difference, Effect, Subject};
 use super::field_types::{Fit, fit};
+use super::matching::pair_methods;
 use super::usage::Usage;
 use super::version::Version;
 use super::{Comparison, declared, rules};
@@ -55,9 +56,9 @@ fn methods(
     new: &ServiceDescriptor,
 ) -> Vec<(Usage, Vec<Difference>)> {
     let mut groups = Vec::new();
-    for before in old.methods() {
+    for (before, after) in pair_methods(old, new) {
         let usage = Usage::of_method(&path(&before));
-        let Some(after) = new.methods().find(|after| after.name() == before.name()) else {
+        let Some(after) = after else {
             groups.push((
                 usage,
                 vec![

@@ -2,6 +2,7 @@
 
 mod bindings;
 mod clashes;
+mod cycles;
 mod detail;
 mod events;
 mod ignored;
@@ -25,6 +26,7 @@ use counterpart_model::{ContractName, Version};
 use heck::{ToSnakeCase, ToUpperCamelCase};
 use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor, ServiceDescriptor};
 
+use self::cycles::Cycles;
 use self::paths::Paths;
 pub(crate) use self::rules::{is_input_only, is_output_only, option_value};
 use self::selection::{Entries, Selected};
@@ -44,6 +46,7 @@ struct Lowering<'a> {
     declarations: Declarations,
     files: BTreeMap<String, FilePlaces<'a>>,
     paths: Paths<'a>,
+    cycles: Cycles,
     service_names: BTreeMap<String, ServiceName>,
     rest: crate::http::Served,
     cel: CelRules,
@@ -69,6 +72,7 @@ pub(crate) fn lower(
             .map(|file| (file.name().to_owned(), compiled.places.of(&file)))
             .collect(),
         paths: Paths::new(&selected, entries.has_only_strict_services(), &compiled.extern_packages),
+        cycles: Cycles::new(&compiled.pool),
         service_names: service_names(&entries),
         rest: crate::http::served(&entries.standard),
         cel: request.documents.cel,

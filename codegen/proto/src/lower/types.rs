@@ -1,7 +1,5 @@
 //! Messages and enums.
 
-use std::collections::BTreeSet;
-
 use counterpart_model::Name;
 use counterpart_model::rpc::{
     Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName,
@@ -118,35 +116,10 @@ fn lower_field(
         opaque: option.opaque,
         required: declared.required,
         default: field.field_descriptor_proto().default_value.clone(),
-        boxed: is_recursive(field),
+        boxed: lowering.cycles.is_recursive(field),
         docs: places.docs(field.path()),
         origin: places.origin(field.path(), field.full_name()),
     }
-}
-
-/// Whether the value of a field can contain the message that has the field, lists and maps not
-/// counted.
-fn is_recursive(field: &FieldDescriptor) -> bool {
-    let single_message = |field: &FieldDescriptor| {
-        field.kind().as_message().filter(|_| !field.is_list() && !field.is_map()).cloned()
-    };
-    let mut waiting: Vec<MessageDescriptor> = single_message(field).into_iter().collect();
-    let mut seen = BTreeSet::new();
-    while let Some(message) = waiting.pop() {
-        if &message == field.parent_message() {
-            return true;
-        }
-        if seen.insert(message.full_name().to_owned()) {
-            // prost does not look into groups.
-            waiting.extend(
-                message
-                    .fields()
-                    .filter(|inner| !inner.is_group())
-                    .filter_map(|inner| single_message(&inner)),
-            );
-        }
-    }
-    false
 }
 
 /// The kind of a field, or of the values of a map.

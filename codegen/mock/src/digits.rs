@@ -59,7 +59,8 @@ pub(crate) fn escaped(scalar: Value) -> Value {
 /// The value of a literal. `None` if it has a number beyond the range of `f64`.
 pub(crate) fn constant(literal: &Literal) -> Option<Value> {
     match literal {
-        Literal::Integer(_) | Literal::Number(_) => parse(&literal.to_json()),
+        Literal::Integer(number) => json::exact(*number).or_else(|| parse(&literal.to_json())),
+        Literal::Number(text) => parse(text),
         Literal::Array(items) => items.iter().map(constant).collect(),
         Literal::Object(members) => {
             members.iter().map(|(name, value)| Some((name.clone(), constant(value)?))).collect()

@@ -1,18 +1,18 @@
 //! A document with its model. The model decides which values are valid; examples are only in the
 //! document.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::ops::Deref;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock};
 
 use counterpart::message::Format;
 use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_diagnostic::codes::{load, resolve};
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity};
-use counterpart_document::load::{Files, Node};
+use counterpart_document::load::{Files, Identity, Node};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Content, JsonForm, Media, Origin, RequestBody};
+use counterpart_model::{Content, JsonForm, Media, Origin, RequestBody, Type};
 use counterpart_openapi::node_at;
 
 use crate::check::DefinitionRules;
@@ -31,6 +31,8 @@ pub(crate) struct Document {
     pub(crate) broken: Vec<BrokenReference>,
     pub(crate) rules: Derived<DefinitionRules>,
     pub(crate) formats: Derived<Format>,
+    /// The types for which each example has proven valid, so that it's only checked once.
+    pub(crate) valid_examples: Mutex<HashMap<Identity, Vec<Type>>>,
     resources: OnceLock<Resources>,
 }
 
@@ -71,7 +73,8 @@ impl Document {
             .collect();
         let rules = Derived::new();
         let formats = Derived::new();
-        Ok(Self { loaded, gaps, omissions, broken, rules, formats, resources: OnceLock::new() })
+        let (valid_examples, resources) = Default::default();
+        Ok(Self { loaded, gaps, omissions, broken, rules, formats, valid_examples, resources })
     }
 
     /// They are searched at the first call, since a mock without state seldom needs them.

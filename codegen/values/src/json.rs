@@ -11,7 +11,8 @@ pub fn constant(literal: &Literal) -> Option<Value> {
     Some(match literal {
         Literal::Null => Value::Null,
         Literal::Boolean(value) => Value::Bool(*value),
-        Literal::Integer(_) | Literal::Number(_) => literal.to_json().parse().ok()?,
+        Literal::Integer(number) => exact(*number).or_else(|| literal.to_json().parse().ok())?,
+        Literal::Number(text) => text.parse().ok()?,
         Literal::String(text) => Value::String(text.clone()),
         Literal::Array(items) => items.iter().map(constant).collect::<Option<_>>()?,
         Literal::Object(members) => members

@@ -35,7 +35,7 @@ impl Naming {
         let Some(path) = collected else {
             last.filter(is_segment)?;
             let template = own.split(':').next()?.to_owned();
-            return Some(Self::Resource(name(&Address { template, ids })));
+            return Some(Self::Resource(name(&Address { ids, template })));
         };
 
         let start = name(&Address::below(path, &ids, String::new()));

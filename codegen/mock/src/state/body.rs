@@ -133,7 +133,7 @@ fn write_page(
     for item in &page.items {
         let is_scalar =
             matches!(composer.types().behind(item_type), Type::Text(_) | Type::Integer(_));
-        let id = is_scalar.then(|| typed(composer.validator(), item_type, item.id())).flatten();
+        let id = is_scalar.then(|| typed(composer.validator(), item_type, &item.id)).flatten();
         let parts = declared::parts(
             composer,
             Side::Response,

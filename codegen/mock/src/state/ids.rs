@@ -59,7 +59,7 @@ impl Request<'_, '_> {
 
         // Callers may have taken some ids, but not more than there are resources.
         let first = self.store.next_number(&kind.path.template);
-        let taken = self.store.of_kind(&kind.path.template).count();
+        let taken = self.store.count();
 
         // If the types contradict each other, at least the resource's own path has to work.
         for types in [all, own, Vec::from_iter(&kind.parameter)] {

@@ -128,7 +128,7 @@ impl Facts<'_, '_> {
         }
 
         let id = |item: Option<&super::selection::Item>| {
-            item.map_or(Fact::Absent, |item| Fact::OneOf(vec![item.id().to_owned()]))
+            item.map_or(Fact::Absent, |item| Fact::OneOf(vec![item.id.clone()]))
         };
         let number = match name {
             "firstid" => return Some(id(page.items.first())),
@@ -223,7 +223,7 @@ impl Facts<'_, '_> {
             _ if is_url => Vec::from_iter(url),
             _ if !exists => Vec::new(),
             _ if page.has_cursors && relation == "next" => {
-                let id = page.items.last().map(|item| item.id().to_owned());
+                let id = page.items.last().map(|item| item.id.clone());
                 let cursors = page.cursor.iter().cloned().chain(id.filter(|_| is_cursor));
                 cursors.chain([position.to_string()]).collect()
             }

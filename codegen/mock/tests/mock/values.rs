@@ -296,3 +296,22 @@ async fn a_default_of_null_is_used_where_it_is_valid() {
     assert_eq!(values, [Some(Value::Null), Some(Value::Null), Some(json!("a"))]);
     assert!(body["size"].is_number());
 }
+
+#[tokio::test]
+async fn a_shared_example_is_checked_for_each_schema() {
+    let media = |schema: &str| {
+        format!(
+            "{{ description: '', content: {{ application/json: {{ schema: {schema}, examples: \
+             {{ a: {{ $ref: '#/paths/~1/get/responses/x-example' }} }} }} }} }}"
+        )
+    };
+    let mock = responding(&format!(
+        "200: {}, 201: {}, x-example: {{ value: 7 }}",
+        media("{ type: integer }"),
+        media("{ type: integer, minimum: 9, maximum: 9 }")
+    ));
+    for (status, expected) in [(200, "7"), (201, "9"), (200, "7"), (201, "9")] {
+        let reply = send(&mock, &format!("GET /\nPrefer: code={status}")).await;
+        assert_eq!(reply.text(), expected);
+    }
+}

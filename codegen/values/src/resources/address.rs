@@ -5,12 +5,14 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 use super::paths::ItemPath;
 
 /// A resource: an item path and the values of its parameters.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+///
+/// Addresses are ordered by their ids first, so those that start with the same ids are adjacent.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Address {
-    /// See [`ItemPath::template`].
-    pub template: String,
     /// From left to right, without percent-encoding.
     pub ids: Vec<String>,
+    /// See [`ItemPath::template`].
+    pub template: String,
 }
 
 impl Address {

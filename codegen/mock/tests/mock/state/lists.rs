@@ -146,6 +146,11 @@ async fn parameters_with_the_names_of_properties_filter() {
         write(&mock, "POST /todos", json!({ "title": "Tea", "done": done })).await;
     }
     assert_eq!(column(&get(&mock, "/todos?done=true").await, "id"), json!([1, 3]));
+    for done in [false, true] {
+        write(&mock, "PATCH /todos/3", json!({ "done": done })).await;
+        let ids = column(&get(&mock, "/todos?done=true").await, "id");
+        assert_eq!(ids, if done { json!([1, 3]) } else { json!([1]) });
+    }
 
     // The mock cannot tell which ones are older.
     send(&mock, "DELETE /todos?older=7").await;
@@ -167,6 +172,7 @@ async fn a_list_below_a_parent_has_its_resources_from_elsewhere() {
     for project in [7, 8, 7] {
         write(&mock, &format!("POST /projects/{project}/tasks"), json!({})).await;
     }
+    assert_eq!(column(&get(&mock, "/projects/8/tasks").await, "id"), json!([2]));
     write(&mock, "PATCH /tasks/3", json!({ "projectId": 8 })).await;
     assert_eq!(column(&get(&mock, "/projects/8/tasks").await, "id"), json!([2, 3]));
     assert_eq!(column(&get(&mock, "/tasks").await, "projectId"), json!([7, 8, 8]));

@@ -65,7 +65,8 @@
 //! |---|---|---|
 //! | what the run knows | `options`, `probe`, `knowledge` | has the plan, and what responses showed |
 //! | the guard | `safety` | decides which requests may be sent, and clears them |
-//! | the sender | `sender` | has the client, the clock and the limits; only sends cleared requests |
+//! | the sender | `long_lists` | shortens very long lists in responses |
+//! | | `sender` | has the client, the clock and the limits; only sends cleared requests |
 //! | shared by the steps | `builder`, `findings` | makes up values; collects results |
 //! | | `lists`, `existing_data`, `learning` | reads resources, and finds whose they are |
 //! | | `session` | gives a request its resources, sends it, and records the result |
@@ -90,6 +91,7 @@ mod findings;
 mod knowledge;
 mod learning;
 mod lists;
+mod long_lists;
 mod options;
 mod probe;
 mod safety;

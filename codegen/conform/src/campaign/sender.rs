@@ -8,13 +8,14 @@
 //! 0.1, 0.3, 0.9 and 2.7 seconds. If a pause is longer than two seconds and than half of the
 //! remaining time, only that operation waits, and the others go on.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 
 use counterpart_values::bodies::WrongPart;
 
+use super::long_lists::shortened;
 use super::options::Plan;
 use super::probe::Sent;
 use super::safety::gate::Cleared;
@@ -55,6 +56,8 @@ pub(crate) struct Sender {
     stop: Option<Hindrance>,
     /// `None` is the key for undeclared paths and methods.
     states: HashMap<Option<OperationIndex>, OperationState>,
+    /// The operations that have returned a list that was [`shortened`].
+    pub(crate) with_long_lists: HashSet<OperationIndex>,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -94,6 +97,7 @@ impl Sender {
             interruption: Arc::clone(&plan.interruption),
             stop: None,
             states: HashMap::new(),
+            with_long_lists: HashSet::new(),
         }
     }
 
@@ -287,8 +291,14 @@ impl Sender {
 
     fn send_once(&mut self, cleared: &Cleared) -> Result<Response, Failure> {
         self.sent = self.sent.saturating_add(1);
-        let result = self.client.send_decoding(cleared.request(), &cleared.sent().without);
+        let mut result = self.client.send_decoding(cleared.request(), &cleared.sent().without);
 
+        if let Ok(response) = &mut result
+            && let Some(body) = shortened(&response.body)
+        {
+            response.body = body;
+            self.with_long_lists.extend(cleared.operation());
+        }
         if let Err(Failure { error, .. }) = &result {
             self.states.entry(cleared.operation()).or_default().unanswered += 1;
             if matches!(error, SendError::Unreachable(_)) {

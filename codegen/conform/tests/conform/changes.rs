@@ -421,3 +421,22 @@ fn a_first_read_omits_destructive_and_read_only_properties() {
     let text = document(&json!({ "/search": { "post": post } }));
     assert_eq!(early_requests(&text, &[("clear", "true"), ("id", "7")]), ["/search{}"]);
 }
+
+#[test]
+fn only_the_start_of_a_very_long_list_is_checked() {
+    let items: Vec<Value> = (0..10_000).map(Value::from).chain(["last".into()]).collect();
+    let url = listen(move |request| match (request.method.as_str(), &request.segments()[..]) {
+        ("GET", ["jobs"]) => Reply::json(200, &json!(items)),
+        _ => Reply::json(404, &json!({})),
+    });
+    let mut list = operation(200);
+    list["responses"]["200"]["content"]["application/json"]["schema"] =
+        json!({ "type": "array", "minItems": 10_001, "items": { "type": "integer" } });
+
+    let report =
+        run(&url, &document(&json!({ "/jobs": { "get": list } })), &[], plan(Calls::Reading));
+    assert_eq!(
+        complaints(&report),
+        "warn GET /jobs: only the first 10000 items of a list in the response were checked"
+    );
+}

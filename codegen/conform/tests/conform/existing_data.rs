@@ -109,7 +109,11 @@ fn the_end_of_a_long_list_is_checked() {
 
 #[test]
 fn a_user_beyond_the_limit_is_named() {
-    let report = visit_users(|history| users(10_001, 0, history).collect());
+    // A single list of that length would be shortened.
+    let report = visit_users(|history| {
+        let all: Vec<Value> = users(10_001, 0, history).collect();
+        json!({ "data": all[..5_000], "users": all[5_000..] })
+    });
     assert_eq!(changes(&report), only_user(10_001, "unknown"));
 }
 

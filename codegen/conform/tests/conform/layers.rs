@@ -6,11 +6,12 @@ use std::fs;
 use std::path::Path;
 
 /// The lowest first.
-const LAYERS: [&str; 12] = [
+const LAYERS: [&str; 13] = [
     "options",
     "probe",
     "knowledge",
     "safety",
+    "long_lists",
     "sender",
     "builder",
     "findings",

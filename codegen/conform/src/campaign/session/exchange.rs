@@ -6,6 +6,7 @@ use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use counterpart_values::resources::{is_reading, resource_in};
 
 use super::Session;
+use crate::campaign::long_lists;
 use crate::campaign::probe::{Exchange, Probe, Purpose, any_string};
 use crate::campaign::safety::gate::Cleared;
 use crate::campaign::safety::guard::{Objection, Risk};
@@ -126,7 +127,11 @@ impl<'c> Session<'c> {
     ) -> Exchange {
         let operation = self.known.operation(at);
         let status = response.status;
-        let comparison = compare(self.known.contract, &self.known.responses, operation, &response);
+        let mut comparison =
+            compare(self.known.contract, &self.known.responses, operation, &response);
+        if self.sender.with_long_lists.contains(&at) {
+            comparison.mismatches.retain(|mismatch| !long_lists::may_explain(&mismatch.key));
+        }
         let is_success = (200..300).contains(&status)
             || (status < 400 && comparison.status == Some(Status::Exact(status)));
         let is_rule =

@@ -11,6 +11,7 @@ use counterpart_values::resources::is_reading;
 use super::security::refused_credentials;
 use crate::campaign::findings::{Finding, Record};
 use crate::campaign::knowledge::Knowledge;
+use crate::campaign::long_lists::MAX_ITEMS;
 use crate::campaign::probe::Sent;
 use crate::campaign::safety::guard::Risk;
 use crate::campaign::sender::Sender;
@@ -64,6 +65,11 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         report.add_results(results);
         if let Some(warning) = conclusion.withheld_actions() {
             report.add(warning);
+        }
+        for at in records.select(|at| sender.with_long_lists.contains(&at)) {
+            let message =
+                format!("only the first {MAX_ITEMS} items of a list in the response were checked");
+            report.add(check(&known.title(at), Outcome::Warn, message));
         }
     }
 

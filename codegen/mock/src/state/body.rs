@@ -56,7 +56,7 @@ impl Effect<'_> {
         }
 
         let parts = declared::parts(composer, Side::Response, ty, &body);
-        composer.repaired(ty, &parts)
+        composer.repaired(ty, parts)
     }
 
     /// The value of a header field, or none if it is not sent. `None` if the effect does not
@@ -140,7 +140,7 @@ fn write_page(
             item_type,
             id.as_ref().unwrap_or(&item.value),
         );
-        items.extend(constant(&composer.repaired(item_type, &parts)?));
+        items.extend(constant(&composer.repaired(item_type, parts)?));
     }
 
     Facts { composer, kind, page }.write_body(ty, body, &place);

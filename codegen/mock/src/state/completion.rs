@@ -56,7 +56,7 @@ impl Request<'_, '_> {
 
             let parts = declared::parts(&self.composer, Side::Response, &view.ty, resource);
             if let Some(valid) =
-                self.composer.repaired(&view.ty, &parts).ok().as_ref().and_then(constant)
+                self.composer.repaired(&view.ty, parts).ok().as_ref().and_then(constant)
             {
                 fill(resource, valid);
             }

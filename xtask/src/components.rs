@@ -314,6 +314,12 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 24",
     },
     Component {
+        name: "json-server",
+        variable: "COUNTERPART_JSON_SERVER",
+        program: Some("json-server"),
+        needs: "`npm install json-server@0.17.4`",
+    },
+    Component {
         name: "Stripe's mock server",
         variable: "COUNTERPART_STRIPE_MOCK",
         program: None,

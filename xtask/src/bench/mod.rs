@@ -69,8 +69,8 @@ enum Part {
     /// The hub with up to 1,000 providers and 10,000 bindings; with KCP_BIN, also a small platform
     /// on that kcp.
     Hub,
-    /// `diff`, `mock` and `conform`, compared with oasdiff, Prism and Schemathesis where these are
-    /// installed.
+    /// The CLI on small and large inputs, and compared with oasdiff, buf, Prism, json-server and
+    /// Schemathesis where these are installed.
     Commands,
     /// Installing the command and generating with it. Runs only if it is named.
     Install,

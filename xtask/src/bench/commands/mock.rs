@@ -1,7 +1,5 @@
 //! The start of `counterpart mock` and of Prism, until the first response.
 
-use std::io::{self, Read, Write};
-use std::net::TcpStream;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
@@ -36,17 +34,7 @@ pub(super) fn run(bench: &Bench) -> Outcome {
 fn start(command: &mut Command) -> Outcome<Duration> {
     let begin = Instant::now();
     let server = Server::start(command)?;
-    request(server.url.trim_start_matches("http://"))
-        .map_err(|error| format!("{}: {error}", server.url))?;
+    // Any status counts as a response.
+    server.send("GET /", "")?;
     Ok(begin.elapsed())
-}
-
-/// Any status counts as a response.
-fn request(address: &str) -> io::Result<()> {
-    let mut stream = TcpStream::connect(address)?;
-    stream.set_read_timeout(Some(Duration::from_mins(1)))?;
-    stream.write_all(
-        format!("GET / HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n").as_bytes(),
-    )?;
-    stream.read_exact(&mut [0; "HTTP/1.1 200".len()])
 }

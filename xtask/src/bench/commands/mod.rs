@@ -1,10 +1,12 @@
-//! Times `diff`, `mock` and `conform` next to the tools that teams use for the same work.
+//! Times the CLI on large inputs, and next to the tools that teams use for the same work.
 //!
 //! A comparison is skipped with a note if its peer is not installed.
 
 mod conform;
 mod diff;
+mod growth;
 mod mock;
+mod responses;
 mod server;
 
 use std::path::{Path, PathBuf};
@@ -12,6 +14,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use super::Arguments;
+use crate::cost::Cost;
 use crate::workspace::{self, Outcome, cargo, target};
 
 /// Names an optimised `counterpart` to measure, instead of building one.
@@ -33,8 +36,17 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     std::fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let rounds = if arguments.quick { 1 } else { 5 };
     let bench = Bench { counterpart: program()?, corpus: arguments.corpus(), folder, rounds };
-    let all: [(&str, Comparison); 3] =
-        [("diff", diff::run), ("mock", mock::run), ("conform", conform::run)];
+    let all: [(&str, Comparison); 9] = [
+        ("diff", diff::run),
+        ("growth", growth::run),
+        ("temporal", growth::temporal),
+        ("mock-start", mock::run),
+        ("mock-state", responses::stateful),
+        ("mock-list", responses::whole_list),
+        ("mock-example", responses::example),
+        ("conform-time", conform::run),
+        ("conform-memory", responses::conform_memory),
+    ];
     let mut wanted = all
         .iter()
         .filter(|(name, _)| arguments.only.as_deref().is_none_or(|only| name.contains(only)));
@@ -86,13 +98,13 @@ fn available<T>(command: &str, needed: Outcome<T>) -> Option<T> {
 }
 
 fn print_heading(title: &str, peer: &str) {
-    println!("\n{title:<56} {:>11} {peer:>12} {:>7}", "counterpart", "factor");
+    println!("\n{title:<56} {:>11} {peer:>12} {:>7}", "counterpart", "ratio");
 }
 
 fn print_row(work: &str, ours: Duration, peer: Duration) {
     let ours = ours.as_secs_f64();
     let peer = peer.as_secs_f64();
-    println!("{work:<56} {ours:>11.3} {peer:>12.3} {:>7.1}", peer / ours);
+    println!("{work:<56} {ours:>11.3} {peer:>12.3} {:>7.3}", ours / peer);
 }
 
 fn median(mut times: Vec<Duration>) -> Duration {
@@ -100,19 +112,23 @@ fn median(mut times: Vec<Duration>) -> Duration {
     times.get(times.len() / 2).copied().unwrap_or_default()
 }
 
-/// A finished run of a tool that exits with 1 if it finds something.
+/// A finished run of a tool that exits with 1, or buf's 100, if it finds something.
 struct Run {
     time: Duration,
+    cpu_time: Duration,
     has_findings: bool,
 }
 
 impl Run {
     fn of(command: &mut Command) -> Outcome<Self> {
         let start = Instant::now();
-        let output =
-            command.output().map_err(|error| format!("{command:?} cannot be started: {error}"))?;
+        let (output, cost) = Cost::children(|| command.output())?;
+        let output = output.map_err(|error| format!("{command:?} cannot be started: {error}"))?;
+        let cpu_time = Duration::from_secs_f64(cost.seconds);
         match output.status.code() {
-            Some(code @ (0 | 1)) => Ok(Self { time: start.elapsed(), has_findings: code == 1 }),
+            Some(code @ (0 | 1 | 100)) => {
+                Ok(Self { time: start.elapsed(), cpu_time, has_findings: code != 0 })
+            }
             _ => Err(format!("{command:?} failed:\n{}", String::from_utf8_lossy(&output.stderr))),
         }
     }

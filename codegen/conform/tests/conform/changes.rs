@@ -433,10 +433,11 @@ fn only_the_start_of_a_very_long_list_is_checked() {
     list["responses"]["200"]["content"]["application/json"]["schema"] =
         json!({ "type": "array", "minItems": 10_001, "items": { "type": "integer" } });
 
-    let report =
-        run(&url, &document(&json!({ "/jobs": { "get": list } })), &[], plan(Calls::Reading));
-    assert_eq!(
-        complaints(&report),
-        "warn GET /jobs: only the first 10000 items of a list in the response were checked"
-    );
+    let text = document(&json!({ "/jobs": { "get": list } }));
+    let message = "GET /jobs: only the first 10000 items of a list in the response were checked";
+    let report = run(&url, &text, &[], plan(Calls::Reading));
+    assert_eq!(complaints(&report), format!("warn {message}"));
+
+    let report = run(&url, &text, &[], plan(Calls::Reading).fail_on_changes());
+    assert_eq!(complaints(&report), format!("fail {message}"));
 }

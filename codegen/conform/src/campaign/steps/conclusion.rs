@@ -66,10 +66,12 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         if let Some(warning) = conclusion.withheld_actions() {
             report.add(warning);
         }
+        // A change to the other items would go unnoticed.
+        let outcome = if plan.fails_on_changes { Outcome::Fail } else { Outcome::Warn };
         for at in records.select(|at| sender.with_long_lists.contains(&at)) {
             let message =
                 format!("only the first {MAX_ITEMS} items of a list in the response were checked");
-            report.add(check(&known.title(at), Outcome::Warn, message));
+            report.add(check(&known.title(at), outcome, message));
         }
     }
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use counterpart_build::verdict::{Breaks, Report};
 use counterpart_build::{Language, Verdict};
-use counterpart_diagnostic::{Diagnostics, codes, render};
+use counterpart_diagnostic::{Diagnostics, Label, codes, render};
 
 use super::accepted::Accepted;
 use super::exemption::Moment;
@@ -71,21 +71,31 @@ impl Comparison {
 
     /// The file that the old version has faults without, if git couldn't supply it.
     pub(super) fn gap(&self) -> Option<Gap> {
-        let (faults, recorded) = (&self.diff.old.faults, self.versions.old.gap.clone());
+        let old = &self.versions.old;
+        let (faults, recorded) = (&self.diff.old.faults, old.gap.clone());
         if self.diff.language != Language::Proto {
             return recorded.filter(|_| !faults.is_empty());
         }
 
         // All protos of the repository are copied, whether or not they're imported.
-        faults.iter().find(|fault| fault.code == codes::proto::IMPORT)?;
+        let imports = || faults.iter().filter(|fault| fault.code == codes::proto::IMPORT);
+        imports().next()?;
+        let is_imported = |file: &Path| {
+            imports().flat_map(|fault| &fault.labels).any(|Label { span, .. }| {
+                let text = self.diff.sources.get(span.source).text();
+                let import = text.get(span.start as usize..span.end as usize).unwrap_or_default();
+                import.split(['"', '\'']).any(|name| !name.is_empty() && file.ends_with(name))
+            })
+        };
+        let was_uncommitted = |file: &&Path| {
+            let paths = repository_around(file).zip(file.canonicalize().ok());
+            paths.is_some_and(|(top, real)| {
+                let is_new = || real.strip_prefix(&top).is_ok_and(|path| old.copy_lacks(path));
+                is_ignored_by(&top, &real) || is_imported(file) && is_new()
+            })
+        };
         let mut files = self.diff.sources.all().iter().map(|source| Path::new(source.name()));
-        recorded.or_else(|| {
-            let ignored = files.find(|file| {
-                let paths = repository_around(file).zip(file.canonicalize().ok());
-                paths.is_some_and(|(top, real)| is_ignored_by(&top, &real))
-            })?;
-            Some(Gap::Uncommitted(ignored.to_owned()))
-        })
+        recorded.or_else(|| Some(Gap::Uncommitted(files.find(was_uncommitted)?.to_owned())))
     }
 
     /// The findings, before `--fail-on` and the accept file apply.

@@ -326,6 +326,11 @@ impl Source {
         Self { copy: Some(copy), gap: export.gap.into_inner(), ..self.with_overlays_decided() }
     }
 
+    /// Returns true if this is a revision's copy, and lacks a path from the top of the repository.
+    pub(crate) fn copy_lacks(&self, path: &Path) -> bool {
+        self.copy.as_ref().is_some_and(|copy| !copy.folder.path().join(path).exists())
+    }
+
     /// The options with which the contract is read.
     fn options(&self) -> Option<&Config> {
         self.owner.as_ref().map(|owner| &owner.options)

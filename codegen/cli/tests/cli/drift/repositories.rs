@@ -234,6 +234,12 @@ fn ignored_protos_fail() {
 
         let (_, log) = run_check(&root, 2);
         assert!(log.contains(&format!("{ignored}`; commit it")), "{log}");
+
+        // The change that commits the file can't be compared either.
+        git(&root, &format!("add --force {ignored}"));
+        commit(&root);
+        let (_, log) = run_check(&root, 2);
+        assert!(log.contains("remove `api/accepted-changes.txt` until"), "{log}");
     }
 }
 

@@ -150,6 +150,9 @@ fn a_filter_that_misses_only_stops_a_server_if_it_would_protect_something() {
         ("$.paths.*.post.security", "{ token: [admin] }", true),
         ("$..properties.password", "{ writeOnly: true }", true),
         ("$..properties.password", "{ writeOnly: false }", false),
+        ("$.paths.*[?!@.responses]", "{ security: [{ token: [] }] }", false),
+        ("$..properties.security", "{ description: A bond. }", false),
+        ("$..properties[?@.title]", "{ readOnly: { type: boolean } }", false),
         (renamed, "{ security: [] }", false),
         (renamed, "{ deprecated: true }", false),
     ] {

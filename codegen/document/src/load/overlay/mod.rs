@@ -20,7 +20,7 @@ use super::edit::Value;
 use super::node::Node;
 use super::reference::percent_decode;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Span, codes};
-use query::{Query, Scope, Selector};
+use query::{Filter, Query, Scope, Selector};
 
 /// The properties of an action.
 const ACTION: &[&str] = &["$ref", "target", "description", "update", "remove", "copy"];
@@ -151,15 +151,23 @@ fn reusable_fields(reference: Node<'_>) -> Result<Node<'_>, Invalid> {
 /// Returns true if an `update` restricts who may call an operation, or read or set a property. If
 /// its filter misses, as after a tag is renamed, a server is left open.
 fn adds_protection(target: &Query, update: Node<'_>) -> bool {
-    let mut selectors = target.segments.iter().flat_map(|segment| &segment.selectors);
-    let is_in_security =
-        selectors.any(|selector| matches!(selector, Selector::Name(name) if name == "security"));
-    let is_set = |pointer: &str| {
-        update.at(pointer).is_some_and(|value| value.as_bool().unwrap_or(!value.is_empty()))
+    let selectors: Vec<_> = target.segments.iter().flat_map(|segment| &segment.selectors).collect();
+    // A safety net such as `[?!@.security]` matches nothing once everything is protected.
+    if let Some(Selector::Filter(Filter::Not(inner))) = selectors.last()
+        && matches!(**inner, Filter::Exists(_))
+    {
+        return false;
+    }
+
+    let is_named = |wanted: &str| {
+        selectors.iter().any(|selector| matches!(selector, Selector::Name(name) if name == wanted))
     };
-    is_in_security
+    let is_true = |key: &str| update.get(key).and_then(Node::as_bool) == Some(true);
+    is_named("security") && !is_named("properties")
+        || update.at("/security/0").is_some()
         || update.at("/x-counterpart/gate").is_some()
-        || ["/security", "/readOnly", "/writeOnly"].into_iter().any(is_set)
+        || is_true("readOnly")
+        || is_true("writeOnly")
 }
 
 /// The warning about a target that selects nothing.

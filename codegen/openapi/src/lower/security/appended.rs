@@ -28,7 +28,8 @@ pub(super) fn check(lowering: &mut Lowering<'_>, list: Node<'_>, alternatives: &
                 .at(strong_node.span(), "this requirement has no effect")
         };
         let help = "`update` appends to `security`, so `remove` the list in an earlier action, or \
-                    leave it out of the target";
+                    leave it out of the target, and only add requirements that are enough by \
+                    themselves";
         lowering.diagnostics.push(diagnostic.help(help).error_for(ErrorFor::Servers));
     }
 }

@@ -186,7 +186,7 @@ impl<'w> Search<'w> {
             || root.is_object() && root.members().all(|entry| self.is_security(entry.value));
         node.is_some_and(|node| is_definition(node, place))
             || node == Some(root) && is_plain()
-            || node.is_some() && has_only_security()
+            || node.is_some() && place == Place::Prose && has_only_security()
             || is_trivial
             || has_neighbors
             || place != Place::Data && is_definition(root, Place::Root)

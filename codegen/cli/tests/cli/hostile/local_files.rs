@@ -167,6 +167,13 @@ fn a_file_may_consist_of_named_security_requirements() {
 components: { securitySchemes: { token: { type: http, scheme: bearer } } }";
     write_document(&root.join("openapi.yaml"), "", security);
     assert!(!run(&root, GENERATE, 0).contains("CP0046"));
+
+    // As a schema, the same shape could be a file of settings.
+    let schema = "components:
+  schemas: { Access: { $ref: 'access.yaml#/admin' } }
+  securitySchemes: { token: { type: http, scheme: bearer } }";
+    write_document(&root.join("openapi.yaml"), "", schema);
+    assert!(run(&root, GENERATE, 1).contains("CP0046"));
 }
 
 #[test]

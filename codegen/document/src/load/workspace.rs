@@ -186,7 +186,7 @@ impl Workspace {
     ///
     /// # Panics
     ///
-    /// Never, since [`load`](Self::load) only returns a workspace with a root document.
+    /// Never, since loading only returns a workspace with a root document.
     pub fn root(&self) -> Node<'_> {
         let root = self.files.first().and_then(|file| file.document.as_ref());
         root.expect("a workspace is only made of a root document").root()

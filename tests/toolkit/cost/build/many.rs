@@ -12,7 +12,7 @@ pub(crate) fn generate() -> io::Result<()> {
     let mut contract = "openapi: 3.1.0\ninfo: { title: Many, version: 1.0.0 }\npaths:\n".to_owned();
     let mut handlers = String::new();
     for index in 0..count {
-        // The last ID is the slowest to dispatch: no digit sum is more common than that of 940.
+        // Dispatch groups the IDs by the sum of their bytes. The last one, 940, is in a largest group.
         let id = format!("{:03}", (index + 941) % 1000);
         contract += &format!(
             "  /items/{index:03}:\n    get:\n      operationId: item{id}\n      \

@@ -2,14 +2,17 @@
 //!
 //! None is an error, because the same proto may be used only for gRPC.
 
+use std::collections::HashMap;
+
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::rpc::HttpBinding;
 use prost_reflect::{FieldDescriptor, MethodDescriptor};
 
 use super::Lowering;
-use crate::http::{self, Binding, Body, Conflict, Invalid};
+use crate::http::{self, Binding, Body, Conflict, Invalid, Served};
 
-pub(super) fn lower(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Vec<HttpBinding> {
+/// The served bindings of each method, by its full name.
+pub(super) fn lower(rest: &Served) -> HashMap<String, Vec<HttpBinding>> {
     let lower_binding = |binding: &Binding| HttpBinding {
         http_method: binding.http_method.clone(),
         template: binding.template.text.clone(),
@@ -25,13 +28,13 @@ pub(super) fn lower(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Vec<H
             .unwrap_or_default()
             .to_owned(),
     };
-    lowering
-        .rest
-        .bindings
-        .iter()
-        .filter(|binding| binding.method == *method)
-        .map(lower_binding)
-        .collect()
+
+    let mut by_method: HashMap<String, Vec<HttpBinding>> = HashMap::new();
+    for binding in &rest.bindings {
+        let method = binding.method.full_name().to_owned();
+        by_method.entry(method).or_default().push(lower_binding(binding));
+    }
+    by_method
 }
 
 pub(super) fn report(lowering: &Lowering<'_>, diagnostics: &mut Diagnostics) {

@@ -18,10 +18,10 @@ mod spelling;
 mod standard;
 mod types;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::rpc::{Contract, TypeName};
+use counterpart_model::rpc::{Contract, HttpBinding, TypeName};
 use counterpart_model::{ContractName, Version};
 use heck::{ToSnakeCase, ToUpperCamelCase};
 use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor, ServiceDescriptor};
@@ -49,6 +49,7 @@ struct Lowering<'a> {
     cycles: Cycles,
     service_names: BTreeMap<String, ServiceName>,
     rest: crate::http::Served,
+    bindings: HashMap<String, Vec<HttpBinding>>,
     cel: CelRules,
 }
 
@@ -62,6 +63,7 @@ pub(crate) fn lower(
     let entries = Entries::new(compiled, &options);
     let declarations = Declarations::read(compiled, &entries.standard, diagnostics);
     let selected = Selected::new(compiled, &entries, declarations.detail_messages());
+    let rest = crate::http::served(&entries.standard);
     let lowering = Lowering {
         compiled,
         options,
@@ -74,7 +76,8 @@ pub(crate) fn lower(
         paths: Paths::new(&selected, entries.has_only_strict_services(), &compiled.extern_packages),
         cycles: Cycles::new(&compiled.pool),
         service_names: service_names(&entries),
-        rest: crate::http::served(&entries.standard),
+        bindings: bindings::lower(&rest),
+        rest,
         cel: request.documents.cel,
     };
     imported_services::report(&lowering, &entries, diagnostics);

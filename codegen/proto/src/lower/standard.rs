@@ -10,8 +10,8 @@ use counterpart_model::rpc::{
 };
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
+use super::Lowering;
 use super::scope::Scope;
-use super::{Lowering, bindings};
 use crate::declarations::Detail;
 use crate::name;
 use crate::options::{choice, flag};
@@ -105,7 +105,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
         } else {
             Output::One(output)
         },
-        bindings: bindings::lower(lowering, method),
+        bindings: lowering.bindings.get(method.full_name()).cloned().unwrap_or_default(),
         deprecated: flag(&method.options(), "deprecated") || flag(&service.options(), "deprecated"),
         docs: places.docs(method.path()),
         origin: places.origin(method.path(), method.full_name()),

@@ -9,6 +9,8 @@ mod paths;
 mod query;
 mod schemas;
 
+use std::collections::HashMap;
+
 use counterpart_model::rpc::Contract;
 use prost_reflect::ServiceDescriptor;
 use serde_json::{Map, Value, json};
@@ -48,11 +50,8 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     let mut schemas = Schemas::new(model, &services, forms);
     let mut errors = Errors::new(model);
     let mut paths = Paths::default();
-    for (index, binding) in bindings.iter().enumerate() {
+    for (binding, id) in bindings.iter().zip(operation_ids(&bindings, &services)) {
         let Some(route) = paths.claim(binding) else { continue };
-        let earlier =
-            bindings.iter().take(index).filter(|other| other.method == binding.method).count();
-        let id = operation_id(binding, earlier, &services);
         let operation =
             Operation { binding, route: &route, schemas: &mut schemas }.describe(&id, &mut errors);
         paths.insert(&route, operation);
@@ -68,20 +67,22 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     Some(format!("{document:#}\n"))
 }
 
-/// `GetBook`, and `GetBook-2` for its second binding. A name that several services have is
-/// qualified.
-fn operation_id(
-    binding: &Binding,
-    earlier_bindings: usize,
-    services: &[ServiceDescriptor],
-) -> String {
-    let method = &binding.method;
-    let namesakes = services
-        .iter()
-        .flat_map(ServiceDescriptor::methods)
-        .filter(|other| other.name() == method.name());
-    let name = if namesakes.count() == 1 { method.name() } else { method.full_name() };
-    if earlier_bindings == 0 { name.to_owned() } else { format!("{name}-{}", earlier_bindings + 1) }
+/// The ID of each binding: `GetBook`, and `GetBook-2` for the method's second one. A name that
+/// several services have is qualified.
+fn operation_ids(bindings: &[Binding], services: &[ServiceDescriptor]) -> Vec<String> {
+    let mut namesakes: HashMap<String, usize> = HashMap::new();
+    for method in services.iter().flat_map(ServiceDescriptor::methods) {
+        *namesakes.entry(method.name().to_owned()).or_default() += 1;
+    }
+
+    let mut counts: HashMap<&str, usize> = HashMap::new();
+    let ids = bindings.iter().map(|Binding { method, .. }| {
+        let name = if namesakes[method.name()] == 1 { method.name() } else { method.full_name() };
+        let count = counts.entry(method.full_name()).or_default();
+        *count += 1;
+        if *count == 1 { name.to_owned() } else { format!("{name}-{count}") }
+    });
+    ids.collect()
 }
 
 fn tags(contract: &Contract) -> Vec<Value> {

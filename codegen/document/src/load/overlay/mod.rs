@@ -152,10 +152,11 @@ fn reusable_fields(reference: Node<'_>) -> Result<Node<'_>, Invalid> {
 /// its filter misses, as after a tag is renamed, a server is left open.
 fn adds_protection(target: &Query, update: Node<'_>) -> bool {
     let selectors: Vec<_> = target.segments.iter().flat_map(|segment| &segment.selectors).collect();
-    // A safety net such as `[?!@.security]` matches nothing once everything is protected.
-    if let Some(Selector::Filter(Filter::Not(inner))) = selectors.last()
-        && matches!(**inner, Filter::Exists(_))
-    {
+    let filters = selectors.iter().filter_map(|selector| match selector {
+        Selector::Filter(filter) => Some(filter),
+        _ => None,
+    });
+    if filters.map(is_safety_net).reduce(|all, one| all && one) == Some(true) {
         return false;
     }
 
@@ -168,6 +169,19 @@ fn adds_protection(target: &Query, update: Node<'_>) -> bool {
         || update.at("/x-counterpart/gate").is_some()
         || is_true("readOnly")
         || is_true("writeOnly")
+}
+
+/// Returns true for a filter such as `@.responses && !@.security`, which selects operations by what
+/// they lack. It matches nothing once all of them are protected.
+fn is_safety_net(filter: &Filter) -> bool {
+    match filter {
+        Filter::Or(all) | Filter::And(all) => all.iter().all(is_safety_net),
+        Filter::Not(_) => true,
+        Filter::Exists(query) => {
+            matches!(&query.segments[..], [only] if only.text.trim() == ".responses")
+        }
+        Filter::Compare(..) => false,
+    }
 }
 
 /// The warning about a target that selects nothing.

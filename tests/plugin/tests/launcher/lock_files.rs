@@ -34,7 +34,7 @@ async fn lock_files_are_read_strictly() {
     for id in ["", "../faulty", "a/b", "-a", "A", "a.b", &"a".repeat(64)] {
         check(&json!({ "providers": { id: 1 } }).to_string(), "invalid provider ID").await;
     }
-    check(&(file(&entry) + &" ".repeat(1 << 20)), "larger than 1 MiB").await;
+    check(&(file(&entry) + &" ".repeat(1 << 20)), "it is larger than 1 MiB").await;
     check(&"[".repeat(100_000), "").await;
 }
 

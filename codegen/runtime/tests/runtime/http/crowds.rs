@@ -46,7 +46,9 @@ fn app() -> Router {
         ..SURFACE
     }));
     let shop = Router::from(Service::new(surface, Shop::default().router()).with_options(options));
-    shop.route("/large", any(async || "x".repeat(DOWNLOAD))).route("/small", any(async || "x"))
+    shop.route("/large", any(async || "x".repeat(DOWNLOAD)))
+        .route("/medium", any(async || "x".repeat(PIECE.len() + 1)))
+        .route("/small", any(async || "x"))
 }
 
 /// The status of the response. The caller reads no more than that.
@@ -139,7 +141,12 @@ async fn check_crowd(bytes_per_connection: usize, stall: impl AsyncFn(SocketAddr
     let before = server.memory("VmRSS:");
     let mut crowd = Vec::new();
     // The server may be behind with reading, so the crowd grows until it has used up the budget.
-    while crowd.len() < callers || call(address, "GET /large").await != 503 {
+    // A large response that isn't refused takes half of the budget, and so evicts the upload that's
+    // being read. A medium one, just above a connection's allowance, has to be refused first.
+    while crowd.len() < callers
+        || call(address, "GET /medium").await != 503
+        || call(address, "GET /large").await != 503
+    {
         assert!(crowd.len() < callers + 64, "large responses are not refused");
         crowd.push(soon(stall(address)).await);
     }

@@ -11,7 +11,7 @@ mod schemas;
 
 use std::collections::HashMap;
 
-use counterpart_model::rpc::Contract;
+use counterpart_model::rpc::{Contract, StandardMethod};
 use prost_reflect::ServiceDescriptor;
 use serde_json::{Map, Value, json};
 
@@ -50,11 +50,12 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     let mut schemas = Schemas::new(model, &services, forms);
     let mut errors = Errors::new(model);
     let mut paths = Paths::default();
+    let methods = methods_by_full_name(contract);
     for (binding, id) in bindings.iter().zip(operation_ids(&bindings, &services)) {
         let Some(route) = paths.claim(binding) else { continue };
-        let operation =
-            Operation { binding, route: &route, schemas: &mut schemas }.describe(&id, &mut errors);
-        paths.insert(&route, operation);
+        let method = methods[binding.method.full_name()];
+        let operation = Operation { binding, route: &route, schemas: &mut schemas };
+        paths.insert(&route, operation.describe(&id, method, &mut errors));
     }
     let document = json!({
         "openapi": "3.1.0",
@@ -83,6 +84,16 @@ fn operation_ids(bindings: &[Binding], services: &[ServiceDescriptor]) -> Vec<St
         if *count == 1 { name.to_owned() } else { format!("{name}-{count}") }
     });
     ids.collect()
+}
+
+fn methods_by_full_name(contract: &Contract) -> HashMap<String, &StandardMethod> {
+    let mut methods = HashMap::new();
+    for service in &contract.standard_services {
+        for method in &service.methods {
+            methods.insert(format!("{}.{}", service.name.wire, method.name.wire), method);
+        }
+    }
+    methods
 }
 
 fn tags(contract: &Contract) -> Vec<Value> {

@@ -21,15 +21,14 @@ pub(super) struct Operation<'o, 'a> {
 }
 
 impl Operation<'_, '_> {
-    pub(super) fn describe(mut self, id: &str, errors: &mut Errors<'_>) -> Value {
+    pub(super) fn describe(
+        mut self,
+        id: &str,
+        method: &StandardMethod,
+        errors: &mut Errors<'_>,
+    ) -> Value {
         let binding = self.binding;
-        let contract = self.schemas.contract;
         let service = binding.method.parent_service().full_name().to_owned();
-        let services = contract.standard_services.iter().filter(|one| one.name.wire == service);
-        let method = services
-            .flat_map(|one| &one.methods)
-            .find(|one| one.name.wire == binding.method.name());
-        let method = method.expect("the bindings are those of the contract's methods");
         let usage =
             if method.validation == Validation::Server { Use::Request } else { Use::Unchecked };
 

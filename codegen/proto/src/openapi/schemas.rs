@@ -3,7 +3,7 @@
 //! A message has one schema for responses and others for requests. Servers check rules only in
 //! requests, so a client must not find these in the schema of a response.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use counterpart_model::rpc::{
     Contract, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule, RuleGroup,
@@ -48,8 +48,10 @@ pub(super) enum Syntax {
 }
 
 pub(super) struct Schemas<'a> {
-    pub(super) contract: &'a Contract,
+    contract: &'a Contract,
     pub(super) forms: Forms,
+    /// The contract's messages by their full names.
+    models: HashMap<&'a str, &'a Message>,
     pool: &'a DescriptorPool,
     files: BTreeMap<String, FilePlaces<'a>>,
     /// `shop.v1.` if all services are in this package, whose types then have short names.
@@ -66,9 +68,12 @@ impl<'a> Schemas<'a> {
         let package = services.first().map(ServiceDescriptor::package_name);
         let package =
             package.filter(|first| services.iter().all(|service| service.package_name() == *first));
+        let contract = model.contract();
+        let models = contract.rules.extern_messages.iter().chain(&contract.messages);
         Self {
-            contract: model.contract(),
+            contract,
             forms,
+            models: models.map(|model| (model.name.wire.as_str(), model)).collect(),
             pool,
             files: pool.files().map(|file| (file.name().to_owned(), places.of(&file))).collect(),
             prefix: package.map(|package| format!("{package}.")).unwrap_or_default(),
@@ -433,8 +438,7 @@ impl<'a> Schemas<'a> {
             .messages
             .get(name)
             .filter(|_| matches!(usage, Use::Request | Use::Partial))?;
-        let mut models = contract.messages.iter().chain(&contract.rules.extern_messages);
-        Some((models.find(|model| model.name.wire == name)?, rules))
+        Some((self.models.get(name)?, rules))
     }
 
     pub(super) fn rules(&self, field: &FieldDescriptor, usage: Use) -> FieldRules {

@@ -18,10 +18,6 @@ use clap::Parser;
 use measure::Budget;
 use table::Row;
 
-#[cfg(feature = "mimalloc")]
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 /// The error is a message for the user.
 type Outcome<T = ()> = Result<T, String>;
 
@@ -51,9 +47,8 @@ fn main() -> ExitCode {
 
 fn run(arguments: &Arguments) -> Outcome {
     let budget = if arguments.quick { Budget::QUICK } else { Budget::FULL };
-    let allocator = if cfg!(feature = "mimalloc") { "mimalloc" } else { "the system's allocator" };
     println!(
-        "{} rounds a side, taking turns, with {allocator}; {}; {}",
+        "{} rounds a side, taking turns; {}; {}",
         budget.rounds,
         measure::WHOSE,
         table::load()

@@ -9,6 +9,7 @@
 use super::credential::OAuth2Flows;
 use super::detach::{DetachOnDrop, LoginLock};
 use super::error::TransportError;
+use super::login_refusal::Refusal;
 use super::token_source::AccessToken;
 use super::transport::Transport;
 use crate::clock::Instant;
@@ -243,6 +244,9 @@ fn copy(error: &(dyn Error + 'static)) -> BoxError {
     #[cfg(feature = "oauth2")]
     if let Some(error) = error.downcast_ref::<super::OAuth2Error>() {
         return Box::new(error.clone());
+    }
+    if let Some(Refusal(error)) = error.downcast_ref() {
+        return Box::new(Refusal(copy(&**error)));
     }
     Box::new(CopiedError { message: error.to_string(), source: error.source().map(copy) })
 }

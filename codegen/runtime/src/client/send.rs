@@ -8,7 +8,7 @@ use super::incoming::{ExpectedResponses, Head, Incoming, Side};
 use super::outgoing::{Outgoing, header_field};
 use super::span::CallName;
 use super::verdict::{Attempt, History, Idempotence};
-use super::{Client, idempotency_key, retry};
+use super::{Client, idempotency_key, login_refusal, retry};
 use crate::clock::Instant;
 use crate::message::body::Body;
 use crate::message::method::is_safe;
@@ -129,7 +129,7 @@ impl UnsentCall {
             let outcome = if let Err(cause) = readiness {
                 *history = history.after(Attempt::unsent(&cause));
                 self.custom_delay = None;
-                Err(cause)
+                Err(login_refusal::unmark(cause))
             } else {
                 let mut exchange = pin!(self.once(&self.client, outgoing.request()));
                 let outcome = match self.deadline_of_attempt(outgoing, deadline) {
@@ -141,6 +141,7 @@ impl UnsentCall {
                 let mut attempt =
                     Attempt::new(&outcome, self.expected.problems, &repetition.statuses);
                 self.custom_delay = attempt.apply_hook(&outcome, repetition);
+                login_refusal::record(attempt);
                 *history = history.after(attempt.over(&*self.client.0.transport));
                 if outgoing.has_renewable_tokens() {
                     has_discarded_token = judge_tokens(outgoing, &outcome);

@@ -1,5 +1,6 @@
 //! Tokens that are renewed while a client uses them.
 
+use super::login_refusal;
 use super::renewal::{Renewable, Renewal};
 use std::error::Error;
 use std::fmt;
@@ -73,6 +74,9 @@ impl TokenSource {
     /// Concurrent calls share one login. If it fails, the call that started it gets the original
     /// error, and the others get a copy of its messages.
     ///
+    /// A failed login is retried like a failed connection, unless its last call through a generated
+    /// client was refused, as with a 401 for a wrong password.
+    ///
     /// # Cancellation
     ///
     /// If the call that started a login is dropped or times out, the login continues in a
@@ -89,7 +93,7 @@ impl TokenSource {
     {
         let renew = move || -> Renewal {
             let renewal = renew();
-            Box::pin(async { renewal.await.map_err(Into::into) })
+            Box::pin(login_refusal::observe(async { renewal.await.map_err(Into::into) }))
         };
         Self(Source::Renewable(Arc::new(Renewable::new(renew))))
     }

@@ -6,6 +6,7 @@
 
 use super::error::{Cause, TransportError};
 use super::incoming::{Incoming, Side};
+use super::login_refusal::Refusal;
 use super::repetition::Repetition;
 use super::retry::retry_after;
 use super::send::{Outcome, head};
@@ -124,6 +125,9 @@ impl Attempt {
     /// Judges an attempt that ended before it was sent, because it is invalid or got no token.
     pub(crate) fn unsent(cause: &Cause) -> Self {
         let prospect = match cause {
+            Cause::Transport(TransportError::Token(cause)) if cause.is::<Refusal>() => {
+                Prospect::Lasting
+            }
             #[cfg(feature = "oauth2")]
             Cause::Transport(TransportError::Token(cause))
                 if cause

@@ -11,7 +11,8 @@ use counterpart::client::{
     AccessToken, CallOptions, Credential, ErrorKind, IdempotencyKeys, Operation, Repetition,
     TestDouble, TokenSource, Verdict, WaitOutcome,
 };
-use counterpart::{Body, Uuid, request};
+use counterpart::{Body, Uuid, client, request};
+use std::error::Error as _;
 use std::io::Error;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -181,6 +182,54 @@ async fn the_deadline_includes_the_request_for_a_token() {
     let error =
         client.call(ChargeRequest {}).with_deadline(Duration::from_secs(2)).await.unwrap_err();
     assert_eq!((start.elapsed().as_secs(), error.is_not_done()), (2, true));
+}
+
+/// A client whose login is a call that `login` answers. `wrap` converts that call's error.
+fn logging_in<E>(login: &Script, wrap: fn(client::Error) -> E) -> Client
+where
+    E: Into<Box<dyn std::error::Error + Send + Sync>> + 'static,
+{
+    let plain = Client::new(login.clone()).without_repetition();
+    let source = TokenSource::renewable(move || {
+        let plain = plain.clone();
+        async move {
+            // Concurrent calls only share a login that takes some time.
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            plain.call(ChargeRequest {}).await.map_err(|error| wrap(error.erase()))?;
+            Ok::<_, E>(AccessToken::new("t"))
+        }
+    });
+    Client::new(Script::new(&["204"])).with_scheme("a", Credential::bearer(source))
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_login_is_not_retried() {
+    for (step, expected) in [
+        ("401", (1, Verdict::Final)),
+        ("400", (1, Verdict::Final)),
+        ("429", (3, Verdict::Repeat)),
+        ("500", (3, Verdict::Repeat)),
+        ("503", (3, Verdict::Repeat)),
+        ("refused", (3, Verdict::Repeat)),
+    ] {
+        let login = Script::new(&[step]);
+        let client = logging_in(&login, |error| error.to_string());
+        let error = client.call(CancelRequest {}).await.unwrap_err();
+        assert_eq!((login.attempts(), error.verdict()), expected, "{step}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn concurrent_calls_share_a_refused_login() {
+    let login = Script::new(&["401"]);
+    let client = logging_in(&login, |error| error);
+    let call = async || client.call(CancelRequest {}).await.unwrap_err();
+    let (first, second) = tokio::join!(call(), call());
+    assert_eq!((login.attempts(), second.verdict()), (1, Verdict::Final));
+
+    let mut causes = std::iter::successors(first.source(), |&cause| cause.source());
+    let original = causes.find_map(|cause| cause.downcast_ref::<client::Error>()).unwrap();
+    assert_eq!(original.status().unwrap(), 401);
 }
 
 /// The tokens `t1`, `t2` and so on, except that the request for the number `failing` fails.

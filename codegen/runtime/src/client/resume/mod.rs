@@ -221,6 +221,9 @@ impl<T, E: 'static> Step<'_, T, E> {
             return Err(result.err().unwrap_or_else(EventsError::unused_options));
         };
         if call.status == Some(StatusCode::NO_CONTENT) {
+            // This completes the stream, even if the last connection was cut off.
+            #[cfg(feature = "server")]
+            crate::message::streams::relay::report_end(false);
             return Ok(Self::Ended);
         }
 

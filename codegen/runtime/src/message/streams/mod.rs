@@ -6,7 +6,7 @@ mod framing;
 mod item;
 mod lines;
 #[cfg(feature = "server")]
-mod relay;
+pub(crate) mod relay;
 mod texts;
 
 pub use events::{Event, Events};

@@ -1,5 +1,6 @@
 //! Relays another service's stream as server-sent events.
 
+use super::events::SharedPosition;
 use super::{Event, Events};
 use crate::message::body::BodyError;
 use counterpart_formats::forwarding::{IncomingCall, upstream_time};
@@ -14,6 +15,12 @@ use std::time::Duration;
 /// heartbeats.
 const MAX_WAIT: Duration = Duration::from_secs(10);
 
+tokio::task_local! {
+    /// The position of the relay that's polling its upstream. A relay accepts any stream, so this
+    /// is how it learns that incoming events were cut off, also behind a `filter` or a `map`.
+    static RELAY: SharedPosition;
+}
+
 impl<T: Send + 'static> Events<T> {
     /// Relays an upstream's HTTP or gRPC stream, converting each message with `to_event`.
     ///
@@ -24,9 +31,10 @@ impl<T: Send + 'static> Events<T> {
     /// A later error is logged and closes the connection, so the caller can't mistake the stream
     /// for a complete one. When the caller disconnects, `messages` is dropped.
     ///
-    /// If your contract lists `[DONE]`, it's sent whenever `messages` ends without an error. For an
-    /// upstream's [`Events`], use [`relay_events`](Self::relay_events), which notices if they were
-    /// cut off.
+    /// If your contract lists `[DONE]`, it's sent when `messages` ends without an error. It's
+    /// omitted if `messages` reads from an upstream's [`Events`], and they end without a `[DONE]`
+    /// that their contract lists. That isn't noticed if another task reads them, or if further
+    /// upstream events are chained or merged with them.
     ///
     /// Open a gRPC stream with `ForwardOpeningDeadline::with_opening_deadline_from`, since
     /// `with_deadline_from` would end it at the handler's deadline.
@@ -49,18 +57,19 @@ impl<T: Send + 'static> Events<T> {
     {
         let wait = upstream_time(call).map_or(MAX_WAIT, |time| time.min(MAX_WAIT));
         let mut messages = Box::pin(messages);
-        let next = poll_fn(|context| messages.as_mut().poll_next(context));
+        let position = SharedPosition::default();
+        let next = poll_fn(|context| poll_upstream(messages.as_mut(), &position, context));
 
         let (first, rest) = match tokio::time::timeout(wait, next).await {
             Ok(Some(message)) => (Some(Box::new(to_event(message?))), Some(messages)),
             Ok(None) => (None, None),
             Err(_silent) => (None, Some(messages)),
         };
-        Ok(Self::try_new(Relay { first, rest, to_event: Box::new(to_event) }))
+        let relay = Relay { first, rest, to_event: Box::new(to_event), position: position.clone() };
+        Ok(Self::try_new(relay).with_position(position))
     }
 
-    /// Like [`relay`](Self::relay), but for an upstream's server-sent events. It only ends with
-    /// `[DONE]` if the upstream did, or if the upstream's contract has no such marker.
+    /// Calls [`relay`](Self::relay) with an upstream's server-sent events.
     ///
     /// ```
     /// use counterpart::server::Call;
@@ -75,13 +84,21 @@ impl<T: Send + 'static> Events<T> {
         upstream: Events<M>,
         to_event: impl FnMut(Event<M>) -> Event<T> + Send + 'static,
     ) -> Result<Self, BodyError> {
-        let position = upstream.position_if_marked();
-        let events = Self::relay(call, upstream, to_event).await?;
-        Ok(match position {
-            Some(position) => events.ending_like(position),
-            None => events,
-        })
+        Self::relay(call, upstream, to_event).await
     }
+}
+
+/// Reports the end of incoming events to the relay that's reading them, if there is one.
+pub(crate) fn report_end(is_cut_off: bool) {
+    let _ = RELAY.try_with(|relay| relay.set_upstream_cut_off(is_cut_off));
+}
+
+fn poll_upstream<S: Stream>(
+    upstream: Pin<&mut S>,
+    relay: &SharedPosition,
+    context: &mut Context<'_>,
+) -> Poll<Option<S::Item>> {
+    RELAY.sync_scope(relay.clone(), || upstream.poll_next(context))
 }
 
 /// The events of a relayed stream. Its fields are boxed to make it `Unpin`.
@@ -90,6 +107,7 @@ struct Relay<T, S, F> {
     /// `None` once the upstream has ended or failed.
     rest: Option<Pin<Box<S>>>,
     to_event: Box<F>,
+    position: SharedPosition,
 }
 
 impl<T, M, E, S, F> Stream for Relay<T, S, F>
@@ -104,11 +122,15 @@ where
         if let Some(first) = self.first.take() {
             return Poll::Ready(Some(Ok(*first)));
         }
-        let Some(rest) = &mut self.rest else { return Poll::Ready(None) };
+        let Self { rest, position, .. } = &mut *self;
 
-        let message = ready!(rest.as_mut().poll_next(context));
+        let message = match rest {
+            Some(rest) => ready!(poll_upstream(rest.as_mut(), position, context)),
+            None => None,
+        };
         if !matches!(message, Some(Ok(_))) {
             self.rest = None;
+            report_end(self.position.is_cut_off());
         }
         Poll::Ready(message.map(|message| {
             message.map(&mut self.to_event).map_err(|error| BodyError::Failed(error.into()))

@@ -1,7 +1,7 @@
-//! `relay_events` only ends with `[DONE]` if its upstream was complete.
+//! A relay only ends with `[DONE]` if its upstream was complete.
 
 use super::client::{Client, calls};
-use counterpart::client::TestDouble;
+use counterpart::client::{ResumableEvents, TestDouble};
 use counterpart::server::{
     self, Call, Exchange, Failure, HandlerFuture, Operation, Service, Surface,
 };
@@ -53,9 +53,26 @@ impl Backend {
         call: Call,
         request: ChatRequest,
     ) -> Result<ChatResponse, Failure<ChatError>> {
+        if request.source == "resumed" {
+            let client = self.0.clone();
+            let upstream = ResumableEvents::from_variant(
+                move |options| {
+                    client.call(ChatRequest { source: "upstream".to_owned() }).with_options(options)
+                },
+                |(ChatResponse::Marked(events) | ChatResponse::Unmarked(events))| Some(events),
+            );
+            let upstream = upstream.filter(Result::is_ok);
+            return Ok(ChatResponse::Marked(Events::relay(&call, upstream, |event| event).await?));
+        }
+
         let upstream = open(&self.0, "upstream").await;
         let events = match request.source.as_str() {
             "events" => Events::relay_events(&call, upstream, |event| event).await,
+            "filtered" => Events::relay(&call, upstream.filter(Result::is_ok), |event| event).await,
+            "twice" => {
+                let inner = Events::relay(&call, upstream, |event| event).await?;
+                Events::relay(&call, inner, |event| event).await
+            }
             _ => Events::relay(&call, upstream, |event| event).await,
         };
         Ok(ChatResponse::Marked(events?))
@@ -68,30 +85,49 @@ impl server::Handler for Backend {
     }
 }
 
-#[tokio::test]
-async fn done_is_only_sent_after_a_complete_stream() {
-    for (source, status, sent, expected) in [
-        ("events", 200, "1 2 [DONE]", "1 2 [DONE]"),
-        ("events", 200, "1 2", "1 2"),
-        ("events", 200, "[DONE]", "[DONE]"),
-        ("events", 200, "", ""),
-        ("events", 201, "1", "1 [DONE]"),
-        ("any-stream", 200, "1", "1 [DONE]"),
-    ] {
-        let body: String =
-            sent.split_whitespace().flat_map(|data| ["data: ", data, "\n\n"]).collect();
+/// Returns what the backend's caller receives if the upstream sends these statuses and bodies.
+async fn relayed(source: &str, responses: Vec<(u16, String)>) -> String {
+    let upstream = TestDouble::default();
+    for (status, body) in responses {
         let response =
             http::Response::builder().status(status).header("content-type", "text/event-stream");
-        let upstream = TestDouble::default();
         upstream.respond_with_http::<ChatRequest>(response.body(body).unwrap());
-
-        let backend = Service::new(&SURFACE, Backend(Client::new(upstream)));
-        let mut events = open(&Client::new(backend), source).await;
-        let mut received = Vec::new();
-        while let Some(event) = events.next().await {
-            received.push(event.unwrap().data.to_string());
-        }
-        received.extend(events.is_done().then(|| "[DONE]".to_owned()));
-        assert_eq!(received.join(" "), expected, "{source} {status} {sent}");
     }
+
+    let backend = Service::new(&SURFACE, Backend(Client::new(upstream)));
+    let mut events = open(&Client::new(backend), source).await;
+    let mut received = Vec::new();
+    while let Some(event) = events.next().await {
+        received.push(event.unwrap().data.to_string());
+    }
+    received.extend(events.is_done().then(|| "[DONE]".to_owned()));
+    received.join(" ")
+}
+
+#[tokio::test]
+async fn done_is_only_sent_after_a_complete_stream() {
+    let cases = [
+        (200, "1 2 [DONE]", "1 2 [DONE]"),
+        (200, "1 2", "1 2"),
+        (200, "[DONE]", "[DONE]"),
+        (200, "", ""),
+        (201, "1", "1 [DONE]"),
+    ];
+    let sources = ["events", "filtered", "twice", "any-stream"];
+    for (source, (status, sent, expected)) in
+        sources.into_iter().flat_map(|source| cases.map(|case| (source, case)))
+    {
+        let body = sent.split_whitespace().flat_map(|data| ["data: ", data, "\n\n"]).collect();
+        let received = relayed(source, vec![(status, body)]).await;
+        assert_eq!(received, expected, "{source} {status} {sent}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_resumed_stream_is_only_complete_after_a_204() {
+    let responses = vec![(200, "id: 1\ndata: 1\n\n".to_owned()), (204, String::new())];
+    assert_eq!(relayed("resumed", responses).await, "1 [DONE]");
+
+    let failure = vec![(200, "id: 1\ndata: 1\n\n".to_owned()), (404, String::new())];
+    assert_eq!(relayed("resumed", failure).await, "1");
 }

@@ -25,7 +25,9 @@ pub(super) fn concerns(violation: &Violation, resource: &str, paths: &[String]) 
     }
 
     let steps: Vec<&Step> = steps.collect();
-    paths.iter().any(|path| {
+    // A handler may accept `user.name` for `name`, although paths should be relative.
+    let shortened = paths.iter().filter_map(|path| path_within(resource, path));
+    paths.iter().map(String::as_str).chain(shortened).any(|path| {
         let segments = split(path, '.').take_while(|segment| !segment.is_empty());
         overlaps(&steps, &violation.alternatives, segments.peekable())
     })
@@ -37,6 +39,14 @@ pub(crate) fn split(text: &str, separator: char) -> impl Iterator<Item = &str> {
     text.split(move |letter| {
         is_quoted ^= letter == QUOTE;
         letter == separator && !is_quoted
+    })
+}
+
+/// Returns the rest of a path that starts with the resource's own path.
+fn path_within<'p>(resource: &str, path: &'p str) -> Option<&'p str> {
+    resource.split_terminator('.').try_fold(path, |path, name| {
+        let (first, rest) = path.split_once('.')?;
+        (first != WILDCARD && names_field(first, name)).then_some(rest)
     })
 }
 

@@ -53,6 +53,8 @@ impl Violations {
     /// they're in a part of the resource that the mask leaves unchanged. For example, the mask
     /// `address.zip` keeps violations on `address.zip`, `address` and the resource as a whole, but
     /// drops any on `address.city`. If the mask is missing, empty or `*`, all violations are kept.
+    /// A path that repeats the resource, such as `user.name`, also counts as `name`, even if the
+    /// resource has its own `user` field.
     ///
     /// The mask `labels.env` keeps violations on that entry and on `labels` as a whole, but not on
     /// other entries. Listing a `oneof` field keeps violations on that `oneof`, but not on any

@@ -105,6 +105,24 @@ fn a_rule_of_a_oneof_applies_to_its_fields() {
 }
 
 #[test]
+fn a_path_may_repeat_the_resource() {
+    let profile = Profile { home_address: Some(Address::default()), ..valid() };
+    let request = UpdateRequest { profile: Some(profile), ..UpdateRequest::default() };
+    for (resource, paths, is_refused) in [
+        ("profile", "profile.home_address.city", true),
+        ("profile", "profile.*", true),
+        ("profile.home_address", "profile.homeAddress.city", true),
+        ("profile", "profile.home_address.zip", false),
+        ("profile", "*.home_address", false),
+        // The resource may have a field with its own name.
+        ("profile", "profile", false),
+    ] {
+        let kept = request.validate().unwrap_err().filter_by_mask(resource, Some(&mask(paths)));
+        assert_eq!(kept.is_err(), is_refused, "{paths}");
+    }
+}
+
+#[test]
 fn rules_outside_the_resource_always_apply() {
     let request = UpdateRequest {
         profile: Some(with_label("env")),

@@ -26,7 +26,7 @@ fn observed(name: &str) -> Build {
 fn openapi() {
     construct("callers", "callers").sides(Sides::Server).compile();
     construct("calls", "calls").sides(Sides::Client).idempotent("*_search").compile();
-    construct("conventions", "conventions").compile();
+    construct("conventions", "conventions").accept("CP1111").compile();
     construct("conventions", "conventions-sdk").sides(Sides::Client).tolerant().compile();
     construct("coverage", "market").compile();
     construct("cursors", "numbers").compile();

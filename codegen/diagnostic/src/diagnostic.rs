@@ -36,6 +36,8 @@ impl std::fmt::Display for Severity {
 pub enum ErrorFor {
     /// Crates with a server. Clients of a third party's API aren't stopped.
     Servers,
+    /// Crates with a server, unless `accept` lists the code because handlers do the validation.
+    ServersUnlessAccepted,
     /// Crates with a server and SDKs, unless `accept` lists the code.
     OwnersUnlessAccepted,
     Everyone,

@@ -24,9 +24,22 @@ pub(super) fn raise_errors(
             || settings.accepted.iter().any(|id| id.eq_ignore_ascii_case(found.code.id));
         let is_error = match found.error_for? {
             ErrorFor::Servers => is_current && has_server,
+            ErrorFor::ServersUnlessAccepted => is_current && has_server && !is_accepted(),
             ErrorFor::OwnersUnlessAccepted => is_current && is_owner && !is_accepted(),
             ErrorFor::Everyone => is_current || subject == Subject::Tool,
         };
-        is_error.then(|| Diagnostic { severity: Severity::Error, ..found.clone() })
+        (is_error && found.severity != Severity::Error).then(|| as_error(found))
     });
+}
+
+fn as_error(warning: &Diagnostic) -> Diagnostic {
+    let error = Diagnostic { severity: Severity::Error, ..warning.clone() };
+    if warning.error_for != Some(ErrorFor::ServersUnlessAccepted) {
+        return error;
+    }
+    error.note(format!(
+        "a server can't enforce this; to validate in a handler instead, remove it with an \
+         `--overlay`, or add {:?} to `accept` in `counterpart.toml`",
+        warning.code.id
+    ))
 }

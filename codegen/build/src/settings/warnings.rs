@@ -6,8 +6,8 @@ use super::{Settings, UsageError};
 use crate::build::Build;
 
 impl Build {
-    /// Silences warnings and unsupported-feature diagnostics with the given code. Errors and
-    /// skipped parts are always reported.
+    /// Silences warnings and unsupported-feature diagnostics with the given code. Skipped parts
+    /// are always reported, and so are errors, unless `counterpart explain` says otherwise.
     ///
     /// ```no_run
     /// use counterpart_build::Build;

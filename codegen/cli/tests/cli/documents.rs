@@ -29,8 +29,7 @@ fn the_last_note_counts_lost_types_and_checks() {
     assert!(!run(&folder, "check openapi.yaml").contains("note:"));
     for (types, checks) in [(2, 2), (3, 7)] {
         let untyped = (0..types).map(|at| format!("t{at}: {{ type: date }}"));
-        let unchecked =
-            (0..checks).map(|at| format!("c{at}: {{ type: string, pattern: '(a)\\1' }}"));
+        let unchecked = (0..checks).map(|at| format!("c{at}: {{ type: string, format: isbn }}"));
         add_schemas(
             &folder,
             &format!(

@@ -96,6 +96,32 @@ components:
     }
 }
 
+#[test]
+fn an_unenforced_restriction_stops_a_server_unless_it_is_accepted() {
+    let deep = format!("{}{{}}{}", "{ type: array, items: ".repeat(110), " }".repeat(110));
+    for (schema, code) in [
+        ("{ type: string, pattern: '([a-' }", "CP1110"),
+        ("{ type: string, pattern: '^[a-z]+(?<!admin)$' }", "CP1111"),
+        ("{ type: string, pattern: '((a{1000}){1000}){1000}' }", "CP1112"),
+        (&deep, "CP1152"),
+    ] {
+        let body =
+            format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}");
+        let paths = format!("paths: {{ /jars: {{ put: {{ {body}, DONE }} }} }}");
+        let root = project("unenforced", &format!("openapi: 3.1.0\n{paths}"));
+
+        let printed = run(&root, SERVER, 1);
+        assert!(printed.contains(&format!("error[{code}]")), "{printed}");
+        assert!(printed.contains(&format!("add {code:?} to `accept`")), "{printed}");
+        assert!(!root.join("server").exists());
+        assert!(run(&root, CLIENT, 0).contains(&format!("unsupported[{code}]")));
+        run(&root, "diff openapi.yaml openapi.yaml", 0);
+
+        write_if_changed(&root.join("server/counterpart.toml"), &format!("accept = '{code}'"));
+        run(&root, SERVER, 0);
+    }
+}
+
 fn overlaid(name: &str, action: &str) -> PathBuf {
     let document = "openapi: 3.1.0
 security: [{ token: [] }]

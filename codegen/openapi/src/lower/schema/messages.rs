@@ -300,7 +300,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_pattern(&mut self, node: Node<'a>, ecma: &str, failure: &Failure) {
-        let diagnostic = failure.diagnostic(ecma);
+        let diagnostic = failure.diagnostic(ecma).error_for(ErrorFor::ServersUnlessAccepted);
         if self.is_tolerant_client {
             return self.report.note_unenforced(node, diagnostic.code);
         }
@@ -322,7 +322,8 @@ impl<'a> SchemaReader<'a> {
     fn report_limit(&mut self, place: Node<'a>, message: &str) {
         self.report.push_grouped(place, message, codes::BOUND, || {
             let help = "move schemas to `components` and refer to them with `$ref`";
-            (Diagnostic::unsupported(codes::BOUND, message).help(help), "limit exceeded here")
+            let diagnostic = Diagnostic::unsupported(codes::BOUND, message).help(help);
+            (diagnostic.error_for(ErrorFor::ServersUnlessAccepted), "limit exceeded here")
         });
     }
 

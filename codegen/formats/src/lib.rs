@@ -30,6 +30,8 @@ pub mod decimal;
 pub mod duration;
 pub mod email;
 #[doc(hidden)]
+pub mod erasure;
+#[doc(hidden)]
 pub mod forwarding;
 #[doc(hidden)]
 pub mod go_duration;
@@ -51,7 +53,6 @@ pub mod protovalidate;
 pub mod re2;
 pub mod redaction;
 pub mod regex;
-pub mod unerased;
 pub mod uri;
 pub mod uri_template;
 pub mod uuid;

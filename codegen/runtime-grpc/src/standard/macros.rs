@@ -153,6 +153,10 @@ macro_rules! method_error {
                 }
             }
 
+            fn duplicate(error: &Self) -> ::core::option::Option<Self> {
+                ::core::option::Option::Some(::core::clone::Clone::clone(error))
+            }
+
             fn declared_error(error: &Self) -> ::core::option::Option<&dyn ::core::any::Any> {
                 match *error {
                     $(Self::$variant(ref error) => ::core::option::Option::Some(error),)*

@@ -70,7 +70,7 @@ impl Relay for Backend {
         };
 
         let opened = upstream.watch(Entry { text: script }).await;
-        let entries = opened.map_err(CallError::erase)?.into_inner();
+        let entries = opened?.into_inner();
         let events = Events::relay(&call, entries, |entry| Event::from(entry.text)).await;
         match self {
             Self::WithoutErase => Ok(events?),
@@ -158,13 +158,8 @@ fn a_stream_that_does_not_open_times_out_and_is_named_in_the_log() {
 }
 
 #[test]
-fn the_log_explains_a_missing_erase() {
-    let logs = Logs::capture();
-    assert_eq!(received(Backend::Relaying, "1,fail"), Err(404));
-    assert_eq!(logs.count("CallError::erase"), 0);
-
-    assert_eq!(received(Backend::WithoutErase, "1,fail"), Err(500));
-    assert_eq!(logs.count("CallError::erase"), 1);
+fn an_error_is_mapped_without_being_erased() {
+    assert_eq!(received(Backend::WithoutErase, "1,fail"), Err(404));
 }
 
 #[tokio::test(start_paused = true)]

@@ -11,7 +11,7 @@ use crate::standard::{MethodError, Problem, StatusError};
 pub struct AnyProblem(Box<dyn DynMethodError>);
 
 impl AnyProblem {
-    pub(super) fn new(error: impl MethodError + Sync) -> Self {
+    pub(super) fn new(error: impl MethodError) -> Self {
         Self(Box::new(error))
     }
 }
@@ -58,7 +58,7 @@ trait DynMethodError: fmt::Debug + fmt::Display + Send + Sync {
     fn dyn_declared_error(&self) -> Option<&dyn Any>;
 }
 
-impl<E: MethodError + Sync> DynMethodError for E {
+impl<E: MethodError> DynMethodError for E {
     fn dyn_code(&self) -> Code {
         self.code()
     }

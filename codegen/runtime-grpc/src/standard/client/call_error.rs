@@ -3,6 +3,7 @@
 use std::error::Error;
 use std::fmt;
 
+use counterpart_formats::erasure;
 use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 
@@ -48,8 +49,9 @@ impl<E: MethodError> CallError<E> {
 
     /// Erases the method's error type, so that one function can handle every method's errors.
     ///
-    /// `?` doesn't do this for you. An HTTP router's `map_error` function for `CallError` only
-    /// receives errors that you've erased, and the router logs a warning if you forget.
+    /// An HTTP handler doesn't need to call this: the router's `map_error` function for `CallError`
+    /// receives every method's errors. But without it, a function for the error's source, such as
+    /// `io::Error`, takes precedence.
     ///
     /// ```
     /// use spicedb::grpc::CallError;
@@ -61,10 +63,7 @@ impl<E: MethodError> CallError<E> {
     ///     Ok(response.map_err(CallError::erase)?.into_inner().text)
     /// }
     /// ```
-    pub fn erase(self) -> CallError
-    where
-        E: Sync,
-    {
+    pub fn erase(self) -> CallError {
         match self {
             Self::Problem(error) => CallError::Problem(AnyProblem::new(error)),
             Self::Status(status) => CallError::Status(status),
@@ -96,6 +95,18 @@ impl<E: MethodError> CallError<E> {
                 Problem::from_status(status)?.find_detail()
             }
         }
+    }
+
+    /// Lets an HTTP router pass errors of this type to a `map_error` function for `CallError`.
+    pub(super) fn register_eraser() {
+        erasure::register::<Self>(|error| {
+            let copy = match erasure::downcast::<Self>(error)? {
+                Self::Problem(problem) => Self::Problem(E::duplicate(problem)?),
+                Self::Status(status) => Self::Status(status.clone()),
+                Self::Transport(status) => Self::Transport(status.clone()),
+            };
+            Some(Box::new(copy.erase()))
+        });
     }
 
     /// Returns true if connecting failed or the connection broke.

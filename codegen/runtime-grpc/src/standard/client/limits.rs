@@ -2,7 +2,6 @@
 
 use std::pin::Pin;
 
-use counterpart_formats::unerased;
 use tokio::time::Instant;
 use tonic::Status;
 
@@ -52,7 +51,7 @@ impl Limits {
     }
 
     fn fail<E: MethodError>(&mut self, error: CallError<E>) -> CallError<E> {
-        unerased::register::<CallError<E>, CallError>();
+        CallError::<E>::register_eraser();
         // It's no warning, since the caller may expect the error and handle it.
         let (method, code) = (self.method, error.code());
         tracing::info!(target: "counterpart_grpc::client", method, ?code, "a call failed");

@@ -60,6 +60,7 @@ impl<R, E: MethodError> Messages<R, E> {
     pub async fn trailers(&mut self) -> Result<Option<MetadataMap>, CallError<E>> {
         while self.message().await?.is_some() {}
         let Some(open) = &mut self.open else { return Ok(None) };
+        CallError::<E>::register_eraser();
         open.messages.trailers().await.map_err(CallError::from_status)
     }
 }

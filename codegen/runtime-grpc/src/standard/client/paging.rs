@@ -82,6 +82,8 @@ impl<T: Transport + 'static> Client<T> {
         let PageFields { page_token, set_page_token, next_page_token, is_empty } = *fields;
         let (metadata, extensions, message) = request.into_parts();
         let client = self.clone();
+        // The pager has errors of its own, which no failed call announces.
+        CallError::<E>::register_eraser();
         ListPages {
             next_token: Some(page_token(&message).to_owned()),
             request_page: Box::new(move |token| {

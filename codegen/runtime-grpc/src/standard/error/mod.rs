@@ -20,7 +20,7 @@ pub use self::status_error::StatusError;
 ///
 /// These types don't implement `std::error::Error`, which lets `?` in a handler distinguish them
 /// from internal errors.
-pub trait MethodError: Debug + Display + Sized + Send + 'static {
+pub trait MethodError: Debug + Display + Sized + Send + Sync + 'static {
     /// Returns the status code.
     fn code(&self) -> Code;
 
@@ -42,6 +42,12 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
     /// the user.
     #[doc(hidden)]
     fn variant_name(_error: &Self) -> Option<&'static str> {
+        None
+    }
+
+    /// Clones the error, unless its type is already erased.
+    #[doc(hidden)]
+    fn duplicate(_error: &Self) -> Option<Self> {
         None
     }
 

@@ -96,6 +96,10 @@ impl MethodError for StatusError {
         self
     }
 
+    fn duplicate(error: &Self) -> Option<Self> {
+        Some(error.clone())
+    }
+
     fn from_status(status: &Status) -> Option<Self> {
         Problem::from_status(status).map(|problem| Self::new(status.code(), problem))
     }

@@ -34,6 +34,8 @@ use super::span::CallName;
 use super::verdict::Verdict;
 use crate::message::Response;
 use bytes::Bytes;
+#[cfg(feature = "server")]
+use counterpart_formats::erasure;
 use http::{HeaderMap, StatusCode};
 use std::any::TypeId;
 use std::fmt;
@@ -296,8 +298,8 @@ impl<E: 'static> Error<E> {
 
     fn new(cause: Cause, report: Option<Report>) -> Self {
         #[cfg(feature = "server")]
-        crate::server::register_eraser(TypeId::of::<Self>(), |error| {
-            let details = Arc::clone(&crate::server::downcast::<Self>(error)?.details);
+        erasure::register::<Self>(|error| {
+            let details = Arc::clone(&erasure::downcast::<Self>(error)?.details);
             Some(Box::new(Error::<AnyProblem> { details, problem: PhantomData }))
         });
         Self { details: Arc::new(Details { cause, report }), problem: PhantomData }

@@ -5,15 +5,13 @@
 //! operation accepts it exactly if the contract allows that response, and needs no generated
 //! conversion.
 
-use super::erasure::erase;
 use crate::message::draft::Draft;
 use crate::message::{Reader, ResponseSpec, Write};
 use crate::server::context::Context;
 use crate::server::responses::response::write_response;
 use crate::server::responses::response_check::as_message;
 use crate::server::service::Service;
-use counterpart_formats::unerased::erased_type;
-use std::any::TypeId;
+use counterpart_formats::erasure::{downcast, erase};
 use std::error::Error;
 use std::fmt;
 use std::marker::PhantomData;
@@ -165,14 +163,6 @@ impl ErrorMappings {
         }
     }
 
-    /// Returns true if a function would have received the error, had the handler erased its type.
-    pub(crate) fn skips_unerased(&self, cause: &(dyn Error + 'static)) -> bool {
-        std::iter::successors(Some(cause), |&error| error.source())
-            .take_while(|error| !self.has_function_for(*error))
-            .filter_map(erased_type)
-            .any(|erased| self.0.iter().any(|mapping| mapping.error_type() == erased))
-    }
-
     fn has_function_for(&self, error: &(dyn Error + 'static)) -> bool {
         self.0.iter().any(|mapping| mapping.applies_to(error))
     }
@@ -263,8 +253,6 @@ impl<P: Write + fmt::Display> MappedProblem for P {}
 
 /// A function of the application, without its types.
 trait Mapping: Send + Sync {
-    fn error_type(&self) -> TypeId;
-
     fn applies_to(&self, error: &(dyn Error + 'static)) -> bool;
 
     fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn MappedProblem>>;
@@ -281,10 +269,6 @@ where
     P: MappedProblem + 'static,
     F: Fn(&E) -> Option<P> + Send + Sync,
 {
-    fn error_type(&self) -> TypeId {
-        TypeId::of::<E>()
-    }
-
     fn applies_to(&self, error: &(dyn Error + 'static)) -> bool {
         downcast::<E>(error).is_some()
     }
@@ -292,12 +276,4 @@ where
     fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn MappedProblem>> {
         Some(Box::new((self.map)(downcast(error)?)?))
     }
-}
-
-/// A `Box` or an `Arc` is an error of its own, and its `source` skips what it contains.
-pub(crate) fn downcast<'a, E: Error + 'static>(error: &'a (dyn Error + 'static)) -> Option<&'a E> {
-    error
-        .downcast_ref::<E>()
-        .or_else(|| error.downcast_ref::<Box<E>>().map(AsRef::as_ref))
-        .or_else(|| error.downcast_ref::<Arc<E>>().map(AsRef::as_ref))
 }

@@ -2,12 +2,11 @@
 //!
 //! `exchange.rs` decodes the request, and calls the generated `handler.rs` with a `call.rs`.
 //! `guard.rs` catches its panic. The handler's error is a `failure.rs`. `error_mapping.rs` may turn
-//! an internal one into a problem, and `widening.rs` lets another handler pass it on. `erasure.rs`
-//! recognizes the errors of calls to other services. `adapter.rs` encodes the handler's result.
+//! an internal one into a problem, and `widening.rs` lets another handler pass it on. `adapter.rs`
+//! encodes the handler's result.
 
 pub(super) mod adapter;
 pub(super) mod call;
-pub(super) mod erasure;
 pub(super) mod error_mapping;
 pub(super) mod exchange;
 pub(super) mod failure;

@@ -176,6 +176,8 @@ fn a_filter_that_misses_only_stops_a_server_if_it_would_protect_something() {
         ("$.paths.*.post.security", "{ token: [admin] }", true),
         ("$..properties.password", "{ writeOnly: true }", true),
         ("$..properties.password", "{ writeOnly: false }", false),
+        ("$.paths[?!@.deprecated]..properties.password", "{ writeOnly: true }", true),
+        ("$.paths.*[?@['responses'] && !@.responses]", "{ security: [{ token: [] }] }", false),
         ("$.paths.*[?@.responses && !@.responses]", "{ security: [{ token: [] }] }", false),
         ("$.paths[?@['x-admin']][?!@.security]", "{ security: [{ token: [] }] }", true),
         ("$..properties.security", "{ description: A bond. }", false),

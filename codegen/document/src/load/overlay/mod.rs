@@ -152,11 +152,11 @@ fn reusable_fields(reference: Node<'_>) -> Result<Node<'_>, Invalid> {
 /// its filter misses, as after a tag is renamed, a server is left open.
 fn adds_protection(target: &Query, update: Node<'_>) -> bool {
     let selectors: Vec<_> = target.segments.iter().flat_map(|segment| &segment.selectors).collect();
-    let filters = selectors.iter().filter_map(|selector| match selector {
+    let mut filters = selectors.iter().filter_map(|selector| match selector {
         Selector::Filter(filter) => Some(filter),
         _ => None,
     });
-    if filters.map(is_safety_net).reduce(|all, one| all && one) == Some(true) {
+    if matches!(selectors.last(), Some(Selector::Filter(_))) && filters.all(is_safety_net) {
         return false;
     }
 
@@ -178,7 +178,9 @@ fn is_safety_net(filter: &Filter) -> bool {
         Filter::Or(all) | Filter::And(all) => all.iter().all(is_safety_net),
         Filter::Not(_) => true,
         Filter::Exists(query) => {
-            matches!(&query.segments[..], [only] if only.text.trim() == ".responses")
+            let mut selectors = query.segments.iter().flat_map(|segment| &segment.selectors);
+            matches!(selectors.next(), Some(Selector::Name(name)) if name == "responses")
+                && selectors.next().is_none()
         }
         Filter::Compare(..) => false,
     }

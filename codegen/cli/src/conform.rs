@@ -23,7 +23,7 @@ use counterpart_conform::http::{
 };
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
-use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind};
+use counterpart_model::{Content, Contract, SchemeKind};
 use url::Url;
 
 use self::repair::{Repair, Subject};
@@ -451,7 +451,8 @@ fn has_swapped_urls(server: &str, document: &Path) -> bool {
 /// needs one, so none supplies it.
 fn advise_on_missing_parameter(report: &Report, contract: &Contract, selection: &Selection) {
     let selected = contract.operations.iter().filter(|operation| selection.contains(operation));
-    let names: Option<Vec<&str>> = selected.map(first_path_parameter).collect();
+    let names: Option<Vec<&str>> =
+        selected.map(|operation| operation.path.parameters().next()).collect();
     if let Some([name, ..]) = names.as_deref().filter(|_| report.has_found_nothing()) {
         let name = escape(name);
         eprintln!(
@@ -459,13 +460,6 @@ fn advise_on_missing_parameter(report: &Report, contract: &Contract, selection: 
              {name}=VALUE`, or also select the operation that lists them"
         );
     }
-}
-
-fn first_path_parameter(operation: &Operation) -> Option<&str> {
-    operation.path.segments.iter().flat_map(|segment| &segment.parts).find_map(|part| match part {
-        PathPart::Parameter(name) => Some(name.as_str()),
-        PathPart::Literal(_) => None,
-    })
 }
 
 /// The options for a single run.

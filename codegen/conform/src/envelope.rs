@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use counterpart_model::{Additional, Object, Shape, Type};
+use counterpart_model::{Additional, Object, Type};
 use counterpart_values::json::step;
 use counterpart_values::union::actual_type;
 use serde_json::Value;
@@ -63,10 +63,7 @@ impl Misfit {
 }
 
 fn object_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> Option<&'t Object> {
-    match &validator.types().definition_of(actual_type(validator, ty, value))?.shape {
-        Shape::Object(object) => Some(object),
-        _ => None,
-    }
+    validator.types().definition_of(actual_type(validator, ty, value))?.shape.object()
 }
 
 fn names(object: &Object) -> Vec<&str> {

@@ -1,9 +1,10 @@
 //! Groups the symptoms of a run: by operation for programs, and by cause for people.
 
 use std::cmp::Reverse;
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::hash::Hash;
 
+use counterpart_diagnostic::render::grouped;
 use serde_json::{Value, json};
 
 use crate::excerpt::Excerpt;
@@ -253,21 +254,4 @@ fn entries<'r, K: Eq + Hash>(
     key: impl Fn(&'r Symptom) -> K,
 ) -> Vec<Entry<'r>> {
     grouped(symptoms, |one: &&'r Symptom| key(one)).into_iter().filter_map(Entry::new).collect()
-}
-
-/// Groups and their items keep the order in which they first occur.
-fn grouped<T, K: Eq + Hash>(
-    items: impl IntoIterator<Item = T>,
-    key: impl Fn(&T) -> K,
-) -> Vec<Vec<T>> {
-    let mut indices = HashMap::new();
-    let mut groups = Vec::<Vec<T>>::new();
-    for item in items {
-        let index = *indices.entry(key(&item)).or_insert(groups.len());
-        match groups.get_mut(index) {
-            Some(group) => group.push(item),
-            None => groups.push(vec![item]),
-        }
-    }
-    groups
 }

@@ -1,5 +1,7 @@
 //! `uri`, `uri-reference` (RFC 3986), `iri` and `iri-reference` (RFC 3987).
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
 use crate::byte_set::ByteSet;
 use crate::ip_address::is_ipv6;
 
@@ -183,6 +185,15 @@ fn is_excluded(c: char) -> bool {
     u32::from(c) & 0xFFFE == 0xFFFE
         || ('\u{fdd0}'..='\u{fdef}').contains(&c)
         || ('\u{fff0}'..='\u{ffff}').contains(&c)
+}
+
+/// Encodes a text for use as a path segment or a query value.
+#[doc(hidden)]
+pub fn percent_encoded(text: &str) -> String {
+    /// All but the unreserved characters of RFC 3986.
+    const ENCODED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+    utf8_percent_encode(text, ENCODED).to_string()
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The values of a request on which its response depends.
 
-use counterpart_model::{Operation, Parameter, PathPart, Place};
+use counterpart_model::{Operation, Parameter, Place};
 use counterpart_values::json::scalar;
 use serde_json::Value;
 
@@ -33,18 +33,13 @@ impl Sent {
 
     /// The values in the path as text, from left to right. `None` if one could not be read.
     pub(crate) fn ids(&self, operation: &Operation) -> Option<Vec<String>> {
-        let parts = operation.path.segments.iter().flat_map(|segment| &segment.parts);
-        let names = parts.filter_map(|part| match part {
-            PathPart::Parameter(name) => Some(name),
-            PathPart::Literal(_) => None,
-        });
-        let id = |name: &String| {
+        let id = |name: &str| {
             let mut parameters = self.parameters_of(operation);
             let (_, value) =
-                parameters.find(|(one, _)| one.place == Place::Path && one.name.wire == *name)?;
+                parameters.find(|(one, _)| one.place == Place::Path && one.name.wire == name)?;
             Some(scalar(value).unwrap_or_else(|| value.to_string()))
         };
-        names.map(id).collect()
+        operation.path.parameters().map(id).collect()
     }
 
     /// Returns true if the body or the query sets `stream` to true, whether or not the document

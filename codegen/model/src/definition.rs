@@ -126,6 +126,22 @@ pub enum Shape {
     Alias(Type),
 }
 
+impl Shape {
+    /// Empty unless the shape is a union.
+    pub fn variants(&self) -> &[UnionVariant] {
+        match self {
+            Self::Tagged(union) => &union.variants,
+            Self::Untagged(union) => &union.variants,
+            _ => &[],
+        }
+    }
+
+    /// `None` unless the shape is an object.
+    pub fn object(&self) -> Option<&Object> {
+        if let Self::Object(object) = self { Some(object) } else { None }
+    }
+}
+
 /// An object with named properties.
 ///
 /// ```yaml

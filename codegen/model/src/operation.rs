@@ -142,6 +142,16 @@ pub struct PathTemplate {
     pub query: Vec<(String, String)>,
 }
 
+impl PathTemplate {
+    /// The names of the parameters, from left to right.
+    pub fn parameters(&self) -> impl Iterator<Item = &str> {
+        self.segments.iter().flat_map(|segment| &segment.parts).filter_map(|part| match part {
+            PathPart::Parameter(name) => Some(name.as_str()),
+            PathPart::Literal(_) => None,
+        })
+    }
+}
+
 /// The part of a path between two slashes. It has several parts if a parameter does not fill it:
 /// `{id}:cancel`, `{base}...{head}`.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,6 +11,18 @@ pub enum Place {
     Cookie,
 }
 
+impl Place {
+    /// The value of `in`.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Path => "path",
+            Self::Query => "query",
+            Self::Header => "header",
+            Self::Cookie => "cookie",
+        }
+    }
+}
+
 /// The serialization of a parameter: `style` and `explode`, or `content`.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ParameterStyle {

@@ -9,15 +9,6 @@ use crate::json::literal;
 /// Maximum number of unions within each other that are followed.
 const MAX_DEPTH: usize = 12;
 
-/// Empty unless the shape is a union.
-pub fn variants(shape: &Shape) -> &[UnionVariant] {
-    match shape {
-        Shape::Tagged(union) => &union.variants,
-        Shape::Untagged(union) => &union.variants,
-        _ => &[],
-    }
-}
-
 /// The name of the discriminator.
 pub fn tag_property(shape: &Shape) -> Option<&str> {
     match shape {
@@ -34,11 +25,12 @@ pub fn variant_of<'s>(
     value: &Value,
 ) -> Option<&'s UnionVariant> {
     let tag = tag_property(shape).and_then(|property| value.get(property)).map(tag_text);
-    let tagged = variants(shape)
+    let tagged = shape
+        .variants()
         .iter()
         .find(|variant| tag.as_ref().is_some_and(|tag| variant.tags.contains(tag)));
     tagged.or_else(|| {
-        variants(shape).iter().find(|variant| validator.check(&variant.ty, value).is_ok())
+        shape.variants().iter().find(|variant| validator.check(&variant.ty, value).is_ok())
     })
 }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::console::Agreement;
+use counterpart_provisioner_protocol::is_same;
 use provisioner::types::Action;
 use serde::Serialize;
 use serde_json::Value;
@@ -10,7 +11,7 @@ use serde_json::Value;
 use super::loss::Effect;
 use crate::batch::json_bytes;
 use crate::protocol::extension::{Details, Malformed};
-use crate::protocol::inspect::{DAMAGE, Inspection, is_same};
+use crate::protocol::inspect::{DAMAGE, Inspection};
 use crate::reference::{Reference, has_reference, references, resolve, visit_texts};
 use crate::resource::{Resource, ResourceKey, Settings};
 use crate::state::{Progress, Record, Records};

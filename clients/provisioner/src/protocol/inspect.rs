@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use counterpart::{Json, JsonObject};
 use counterpart_clients::console::printable;
-use counterpart_provisioner_protocol::inspection_limit;
 use counterpart_provisioner_protocol::types::Preference;
+use counterpart_provisioner_protocol::{inspection_limit, is_same};
 use http::StatusCode;
 use provisioner::client::Error;
 use provisioner::operations::InspectError;
@@ -14,7 +14,6 @@ use provisioner::types::{
     self, ApplicationId, InspectResource, InspectResult, Name, ResourceState,
 };
 use serde::Serialize;
-use serde_json::Value;
 
 use super::call::{explain, rejected_body};
 use super::extension::take_damage;
@@ -168,24 +167,6 @@ impl Provisioner {
             }
             inspection => inspection,
         }
-    }
-}
-
-/// Whether a present value agrees with the one that was sent: `20.0` with `20`, and objects in the
-/// members that were sent and could be read.
-pub(crate) fn is_same(sent: &Value, actual: &Value) -> bool {
-    match (sent, actual) {
-        (Value::Number(sent), Value::Number(actual)) => {
-            sent == actual || sent.as_f64() == actual.as_f64()
-        }
-        (Value::Array(sent), Value::Array(actual)) => {
-            sent.len() == actual.len()
-                && sent.iter().zip(actual).all(|(sent, actual)| is_same(sent, actual))
-        }
-        (Value::Object(sent), Value::Object(actual)) => sent
-            .iter()
-            .all(|(name, sent)| actual.get(name).is_none_or(|actual| is_same(sent, actual))),
-        _ => sent == actual,
     }
 }
 

@@ -1,7 +1,6 @@
 //! Examples of requests that a change rejects, in words.
 
 use counterpart_build::Language;
-use counterpart_model::Place;
 use counterpart_values::witness::{self, Part};
 use serde_json::{Value, json};
 
@@ -22,7 +21,7 @@ impl Example<'_> {
         }
         let part = match &self.found.part {
             Part::Parameter(place, name) => {
-                format!("{} parameter `{name}`", place_name(*place))
+                format!("{} parameter `{name}`", place.as_str())
             }
             Part::Body(_) if self.found.value.is_none() => "a body".to_owned(),
             Part::Body(media_type) if media_type == "application/json" => "the body".to_owned(),
@@ -59,7 +58,7 @@ impl Example<'_> {
             all["path"] = operation.path.text.as_str().into();
         }
         let (place, key, name) = match part {
-            Part::Parameter(place, name) => (place_name(*place), "name", name),
+            Part::Parameter(place, name) => (place.as_str(), "name", name),
             Part::Body(media_type) => ("body", "media_type", media_type),
             Part::Multipart(name) => ("part", "name", name),
         };
@@ -69,15 +68,6 @@ impl Example<'_> {
             all["value"] = value.clone();
         }
         all
-    }
-}
-
-fn place_name(place: Place) -> &'static str {
-    match place {
-        Place::Path => "path",
-        Place::Query => "query",
-        Place::Header => "header",
-        Place::Cookie => "cookie",
     }
 }
 

@@ -6,6 +6,7 @@
 use super::actions;
 use crate::{Diagnostic, Diagnostics, Label, Severity, Span};
 use std::collections::{HashMap, HashSet};
+use std::hash::Hash;
 
 /// Further places of a cause are only counted.
 const SHOWN: usize = 3;
@@ -14,6 +15,23 @@ const SHOWN: usize = 3;
 /// such as a habit of the tool that wrote the document.
 const MOST_SIMILAR: usize = 10;
 
+/// Groups and their items keep the order in which they first occur.
+pub fn grouped<T, K: Eq + Hash>(
+    items: impl IntoIterator<Item = T>,
+    key: impl Fn(&T) -> K,
+) -> Vec<Vec<T>> {
+    let mut indices = HashMap::new();
+    let mut groups = Vec::<Vec<T>>::new();
+    for item in items {
+        let index = *indices.entry(key(&item)).or_insert(groups.len());
+        match groups.get_mut(index) {
+            Some(group) => group.push(item),
+            None => groups.push(vec![item]),
+        }
+    }
+    groups
+}
+
 /// One diagnostic for each cause, in the order of their first places.
 pub(super) fn by_cause(diagnostics: &Diagnostics) -> Vec<Diagnostic> {
     let mut wordings: HashMap<String, HashSet<String>> = HashMap::new();
@@ -21,22 +39,15 @@ pub(super) fn by_cause(diagnostics: &Diagnostics) -> Vec<Diagnostic> {
         let wording = wording(diagnostic);
         wordings.entry(without_names(&wording)).or_default().insert(wording);
     }
-    let mut causes: Vec<Vec<&Diagnostic>> = Vec::new();
-    let mut positions: HashMap<String, usize> = HashMap::new();
-    for diagnostic in diagnostics {
+    let causes = grouped(diagnostics, |diagnostic| {
         let wording = wording(diagnostic);
         let shape = without_names(&wording);
         // The reader needs the name of everything that is wrong or missing in the result.
         let is_harmless = matches!(diagnostic.severity, Severity::Warning | Severity::Unsupported);
         let is_common =
             is_harmless && wordings.get(&shape).is_some_and(|similar| similar.len() > MOST_SIMILAR);
-        let position =
-            *positions.entry(if is_common { shape } else { wording }).or_insert(causes.len());
-        match causes.get_mut(position) {
-            Some(cause) => cause.push(diagnostic),
-            None => causes.push(vec![diagnostic]),
-        }
-    }
+        if is_common { shape } else { wording }
+    });
     causes
         .iter()
         .filter_map(|cause| cause.split_first())

@@ -19,12 +19,7 @@ pub(super) fn parameter(
     parameter: &Parameter,
     scope: &mut Scope<'_>,
 ) -> Entry {
-    let place = match parameter.place {
-        Place::Path => "path",
-        Place::Query => "query",
-        Place::Header => "header",
-        Place::Cookie => "cookie",
-    };
+    let place = parameter.place.as_str();
     let mut source = format!("{place}({})", string(&parameter.name.wire));
     source.push_str(&kind(&parameter.kind, scope));
     source.push_str(&style(&parameter.style, parameter.place, &parameter.kind));

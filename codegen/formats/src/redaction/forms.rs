@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-
 use super::json_values::json_values;
+use crate::uri::percent_encoded;
 
 /// Returns the strings to pass to [`redact`](super::redact) in order to hide a secret.
 ///
@@ -48,7 +47,7 @@ fn encodings(text: String) -> [String; 6] {
         json,
         escape_quotes(&text),
         text.escape_debug().to_string(),
-        percent_encode(&text),
+        percent_encoded(&text),
         text,
     ]
 }
@@ -69,13 +68,6 @@ fn escape_json(text: &str) -> String {
         }
     }
     escaped
-}
-
-/// Encodes everything except RFC 3986's unreserved characters.
-fn percent_encode(text: &str) -> String {
-    const RESERVED: &AsciiSet =
-        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
-    utf8_percent_encode(text, RESERVED).to_string()
 }
 
 #[cfg(test)]

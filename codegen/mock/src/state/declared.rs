@@ -4,7 +4,7 @@
 //! response shows only its own.
 
 use counterpart_model::{Additional, Literal, Member, Object, OneWay, Shape, Type, UnionVariant};
-use counterpart_values::union::{tag_property, variants};
+use counterpart_values::union::tag_property;
 use counterpart_values::{Side, Validator};
 use serde_json::{Map, Value};
 
@@ -134,7 +134,7 @@ pub(crate) fn variant<'t, 'd: 't>(
         };
 
         // Of equally likely ones, the first is taken.
-        let Some(best) = variants(&definition.shape).iter().rev().max_by_key(likeness) else {
+        let Some(best) = definition.shape.variants().iter().rev().max_by_key(likeness) else {
             break;
         };
         ty = types.behind(&best.ty);

@@ -1,6 +1,6 @@
 //! Classifies media types.
 
-use counterpart_formats::media_type::lowercase_essence;
+use counterpart_formats::media_type::{is_token, lowercase_essence};
 use counterpart_model::{Content, Media};
 
 /// How a body is decoded.
@@ -24,12 +24,6 @@ pub(super) fn essence(text: &str) -> Option<String> {
     let essence = lowercase_essence(text);
     let (kind, subtype) = essence.split_once('/')?;
     (is_token(kind) && is_token(subtype)).then_some(essence)
-}
-
-/// Returns true for a token of RFC 9110.
-pub(super) fn is_token(text: &str) -> bool {
-    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
-    !text.is_empty() && text.bytes().all(is_allowed)
 }
 
 pub(super) fn family(essence: &str) -> Family {

@@ -189,13 +189,6 @@ fn decoded(text: &str) -> String {
     percent_decode_str(text).decode_utf8().unwrap_or(text.into()).into_owned()
 }
 
-pub(super) fn parameters(template: &PathTemplate) -> impl Iterator<Item = &str> {
-    template.segments.iter().flat_map(|segment| &segment.parts).filter_map(|part| match part {
-        PathPart::Parameter(name) => Some(name.as_str()),
-        PathPart::Literal(_) => None,
-    })
-}
-
 /// Returns true if a parameter has another one in its segment, as in `{name}.{format}`.
 pub(super) fn shares_segment(template: &PathTemplate, name: &str) -> bool {
     let is_own = |part: &PathPart| matches!(part, PathPart::Parameter(own) if own == name);

@@ -2,6 +2,7 @@
 //! doesn't show.
 
 use counterpart_diagnostic::{Diagnostic, Span, codes};
+use counterpart_formats::media_type::is_token;
 
 use super::context::Lowering;
 
@@ -13,8 +14,7 @@ pub(super) fn trimmed<'n>(lowering: &Lowering<'_>, name: &'n str) -> &'n str {
 /// Returns a header's trimmed name, and warns if HTTP still doesn't allow it.
 pub(super) fn of_header<'n>(lowering: &mut Lowering<'_>, name: &'n str, place: Span) -> &'n str {
     let name = trimmed(lowering, name);
-    let is_token = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-.^_`|~".contains(c);
-    if name.is_empty() || !name.chars().all(is_token) {
+    if !is_token(name) {
         let message = format!("`{name}` is not a valid header name");
         lowering.diagnostics.push(
             Diagnostic::warning(codes::operation::WIRE_NAME, message)

@@ -145,15 +145,15 @@ impl<'a> Schemas<'a> {
             );
         }
         let template = &operation.path;
-        let parts = || template.segments.iter().flat_map(|segment| &segment.parts);
-        let named: BTreeSet<&str> = parts().filter_map(parameter).collect();
+        let named: BTreeSet<&str> = template.parameters().collect();
         let declared = operation.parameters.iter().filter(|parameter| parameter.place == In::Path);
         let declared: BTreeSet<&str> =
             declared.map(|parameter| parameter.name.wire.as_str()).collect();
         let braces = |text: &str| text.contains(['{', '}', '/']);
-        let odd = parts().any(|part| match part {
-            PathPart::Literal(text) | PathPart::Parameter(text) => braces(text),
-        });
+        let odd =
+            template.segments.iter().flat_map(|segment| &segment.parts).any(|part| match part {
+                PathPart::Literal(text) | PathPart::Parameter(text) => braces(text),
+            });
         let plain = |text: &str| {
             text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte))
         };
@@ -244,10 +244,6 @@ impl<'a> Schemas<'a> {
         });
         tags.collect()
     }
-}
-
-fn parameter(part: &PathPart) -> Option<&str> {
-    if let PathPart::Parameter(wire) = part { Some(wire) } else { None }
 }
 
 fn place(item: &mut PathItem, method: Method, operation: openapiv3::Operation) {

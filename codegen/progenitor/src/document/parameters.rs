@@ -3,6 +3,7 @@
 use std::iter;
 
 use counterpart_diagnostic::{Code, Diagnostic, codes};
+use counterpart_formats::media_type::is_token;
 use counterpart_model::{
     Additional, Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In,
     Presence, Shape, Type,
@@ -274,12 +275,6 @@ impl LeftOut {
 /// The type without `null`, which cannot be written as text.
 fn not_null(ty: &Type) -> &Type {
     if let Type::Nullable(inner) = ty { inner } else { ty }
-}
-
-/// Whether the name is a token as defined by RFC 9110, section 5.6.2.
-fn is_token(name: &str) -> bool {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
-    !name.is_empty() && name.bytes().all(plain)
 }
 
 fn word(style: &ParameterStyle) -> &'static str {

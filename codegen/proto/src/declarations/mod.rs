@@ -286,7 +286,7 @@ fn require_standard(
     }
 }
 
-fn method_key(method: &MethodDescriptor) -> String {
+pub(crate) fn method_key(method: &MethodDescriptor) -> String {
     format!("{}/{}", method.parent_service().full_name(), method.name())
 }
 

@@ -12,6 +12,7 @@ use super::matching::pair_methods;
 use super::usage::Usage;
 use super::version::Version;
 use super::{Comparison, declared, rules};
+use crate::declarations::method_key;
 use crate::http::http_rules;
 use crate::options::{choice, flag, text};
 
@@ -22,7 +23,7 @@ pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Differ
     let mut kept = BTreeSet::new();
     for before in &old.services {
         let usage = Usage {
-            methods: before.methods().map(|method| path(&method)).collect(),
+            methods: before.methods().map(|method| method_key(&method)).collect(),
             ..Usage::unknown()
         };
         let Some(after) = matching.service(before, new) else {
@@ -57,7 +58,7 @@ fn methods(
 ) -> Vec<(Usage, Vec<Difference>)> {
     let mut groups = Vec::new();
     for (before, after) in pair_methods(old, new) {
-        let usage = Usage::of_method(&path(&before));
+        let usage = Usage::of_method(&method_key(&before));
         let Some(after) = after else {
             groups.push((
                 usage,
@@ -85,13 +86,9 @@ fn methods(
     {
         let difference =
             method_subject(&added, &comparison.new).is(&rules::METHOD_ADDED, "was added");
-        groups.push((Usage::of_method(&path(&added)), vec![difference]));
+        groups.push((Usage::of_method(&method_key(&added)), vec![difference]));
     }
     groups
-}
-
-fn path(method: &MethodDescriptor) -> String {
-    format!("{}/{}", method.parent_service().full_name(), method.name())
 }
 
 fn service_subject(service: &ServiceDescriptor, version: &Version<'_>) -> Subject {
@@ -102,7 +99,7 @@ fn service_subject(service: &ServiceDescriptor, version: &Version<'_>) -> Subjec
 fn method_subject(method: &MethodDescriptor, version: &Version<'_>) -> Subject {
     Subject {
         noun: "method",
-        name: path(method),
+        name: method_key(method),
         position: version.position(&method.parent_file(), method.path()),
     }
 }
@@ -179,7 +176,7 @@ fn route_differences(
 fn default_route(method: &MethodDescriptor, version: &Version<'_>) -> Option<String> {
     let mut services = version.contract.standard_services.iter();
     let is_served = services.any(|one| one.name.wire == method.parent_service().full_name());
-    is_served.then(|| format!("POST /{}, body: *", path(method)))
+    is_served.then(|| format!("POST /{}, body: *", method_key(method)))
 }
 
 /// The level, and a rank that grows with what it promises.

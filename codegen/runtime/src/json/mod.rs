@@ -44,7 +44,7 @@ pub use decoding::map::Names;
 pub use decoding::object::Members;
 pub use decoding::union::Selector;
 pub use decoding::value::{JsonType, Kind, Value};
-pub use decoding::{Decode, decode, decode_tolerantly, read, read_texts};
+pub use decoding::{Decode, decode, decode_tolerantly, read};
 pub use encoding::{Encode, Writer, encode, encode_to_string};
 pub use rules::assertion::{Assertion, Rules};
 pub use rules::constant::Pin;

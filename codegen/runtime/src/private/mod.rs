@@ -54,7 +54,7 @@ pub mod names {
 pub(crate) mod root {
     pub use crate::json::{
         Assertion, Items, JsonType, Kind, Members, Names, Number, Pattern, Pin, Positions, Rules,
-        Selector, Text, Unique, Value, Writer, read, read_texts,
+        Selector, Text, Unique, Value, Writer, read,
     };
     pub use crate::types::own;
     pub use counterpart_formats::Format;

@@ -443,31 +443,6 @@ fn other_pinned_values() {
 }
 
 #[test]
-fn strings_in_parameters_stand_for_values() {
-    let read = |text: &str| {
-        counterpart::read_texts(text, |value| {
-            let mut members = value.object();
-            let parts = (
-                members.i32_if("limit", 1, 200),
-                members.boolean_if("deep"),
-                members.items::<f64>("at", 0, 2),
-            );
-            members.closed().then_some(parts)
-        })
-    };
-    let parts = read(r#"{"limit":"5","deep":"true","at":["1.5","2"]}"#).expect("valid");
-    assert_eq!(parts, (Some(5), Some(true), vec![1.5, 2.0]));
-    for text in [
-        r#"{"limit":"0","at":[]}"#,
-        r#"{"limit":" 5","at":[]}"#,
-        r#"{"deep":"yes","at":[]}"#,
-        r#"{"at":["1e","2"]}"#,
-    ] {
-        assert!(read(text).is_err(), "{text}");
-    }
-}
-
-#[test]
 fn bytes() {
     round::<Base64>("\"AAEC/w==\"");
     assert_eq!(violations::<Base64>("\"AAEC/w\""), "must be base64");

@@ -13,14 +13,14 @@ thread_local! {
 
 /// Declares a union that is decoded in either way, and is written with the names of its variants.
 macro_rules! union {
-    ($name:ident, $rule:expr, $search:expr, $($variant:ident($type:ty)),*) => {
+    ($name:ident, $rule:expr, $($variant:ident($type:ty)),*) => {
         #[derive(Clone)]
         pub enum $name { $($variant(Box<$type>),)* }
         impl Decode for $name {
             fn decode(value: Value<'_>) -> Option<Self> {
                 static ANCHOR: u8 = 0;
                 let variants: &[ReadVariant<'_, Self>] = &[$(|value| value.value().map(Self::$variant),)*];
-                if REMEMBERS.get() { value.untagged(SchemaId::of(&ANCHOR), $rule, variants) } else { $search(value, variants) }
+                if REMEMBERS.get() { value.untagged(SchemaId::of(&ANCHOR), $rule, variants) } else { value.anonymous_union($rule, variants) }
             }
         }
         impl Encode for $name {
@@ -33,12 +33,11 @@ macro_rules! union {
     };
 }
 
-union!(One, UnionRule::OneOf, Value::one_of, Row(Row), Grid(Grid), Text(String));
-union!(Any, UnionRule::AnyOf, Value::any_of, Plain(Plain), Nested(One), Painted(Painted));
+union!(One, UnionRule::OneOf, Row(Row), Grid(Grid), Text(String));
+union!(Any, UnionRule::AnyOf, Plain(Plain), Nested(One), Painted(Painted));
 union!(
     Many,
     UnionRule::Several(|all| Many::Several(Box::new(All(all)))),
-    |value, variants| Value::any_of_or(value, |all| Many::Several(Box::new(All(all))), variants),
     Plain(Plain),
     Painted(Painted),
     Row(Row),

@@ -9,7 +9,7 @@ use counterpart_model::{
 
 use super::{LONGEST, Place, Policy, Step, least, most};
 use crate::json::property;
-use crate::union::{set_tag, tag_property, variants};
+use crate::union::{set_tag, tag_property};
 
 type Members = Vec<(String, Literal)>;
 
@@ -396,7 +396,7 @@ fn union<'c, P: Policy<'c>>(
     place: Place<'_, P::Source>,
 ) -> Option<Literal> {
     let tag = tag_property(shape);
-    let mut order: Vec<&UnionVariant> = variants(shape).iter().collect();
+    let mut order: Vec<&UnionVariant> = shape.variants().iter().collect();
     let first = policy.choose(order.len().max(1), place);
     order.rotate_left(first);
     policy.order(&mut order, tag, place);

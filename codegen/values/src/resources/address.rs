@@ -1,6 +1,7 @@
 //! The path of one resource.
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use counterpart_formats::uri::percent_encoded;
+use percent_encoding::percent_decode_str;
 
 use super::paths::ItemPath;
 
@@ -49,14 +50,6 @@ impl Address {
 pub fn fits_in_path(text: &str) -> bool {
     !matches!(text, "" | "." | "..")
         && !text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
-}
-
-/// A text as one segment of a path, or as one value of a query.
-pub fn percent_encoded(text: &str) -> String {
-    /// All but the unreserved characters of RFC 3986.
-    const ENCODED: &AsciiSet =
-        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
-    utf8_percent_encode(text, ENCODED).to_string()
 }
 
 /// The inverse of [`percent_encoded`]. Invalid UTF-8 is replaced.

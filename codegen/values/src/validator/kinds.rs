@@ -7,7 +7,7 @@
 
 use std::mem::discriminant;
 
-use counterpart_model::{Additional, Member, Object, Shape, Type};
+use counterpart_model::{Additional, Member, Object, Type};
 use serde_json::Value;
 
 use super::Validator;
@@ -110,10 +110,7 @@ impl<'t> Search<'_, 't> {
 
     fn object(&self, ty: &Type) -> Option<&'t Object> {
         let types = self.validator.types;
-        match &types.definition_of(ty)?.shape {
-            Shape::Object(object) => Some(object),
-            _ => None,
-        }
+        types.definition_of(ty)?.shape.object()
     }
 
     fn add(&mut self, ty: &'t Type, fault: Fault, pointer: &str) {

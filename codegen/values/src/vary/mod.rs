@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::cases;
 use crate::json::{constant, step};
-use crate::union::{tag_property, variant_of, variants};
+use crate::union::{tag_property, variant_of};
 pub use supplier::Supplier;
 
 /// Maximum nesting of the definitions that are varied.
@@ -337,7 +337,7 @@ impl<'v, 'c> Variator<'v, 'c> {
     fn union(&mut self, name: &str, union: &Shape, value: &Value) -> Vec<Change> {
         let present = variant_of(self.supplier.validator(), union, value);
         let mut changes = Vec::new();
-        for variant in variants(union) {
+        for variant in union.variants() {
             let is_present = present.is_some_and(|present| std::ptr::eq(present, variant));
             let other = if is_present {
                 None
@@ -374,7 +374,7 @@ impl<'v, 'c> Variator<'v, 'c> {
     /// A variant of a union with one property of another.
     fn mixed(&mut self, union: &Shape, value: &Value) -> Vec<Change> {
         let Some(members) = value.as_object() else { return Vec::new() };
-        let others = variants(union).iter().take(MAX_MIXED);
+        let others = union.variants().iter().take(MAX_MIXED);
         let others: Vec<Value> =
             others.filter_map(|other| self.supplier.full_variant(union, other)).collect();
         let foreign = others

@@ -2,7 +2,7 @@
 
 use counterpart_check::verdict::{Narrowing, Segment, Start};
 use counterpart_model::{
-    Content, Media, Operation, Parameter, ParameterStyle, PathPart, Place, Presence, Type, TypeId,
+    Content, Media, Operation, Parameter, ParameterStyle, Place, Presence, Type, TypeId,
 };
 use serde_json::Value;
 
@@ -120,10 +120,7 @@ fn parameter<'a>(old: &'a Operation, new: &Operation, parameter: &'a Parameter) 
 }
 
 fn path_position(operation: &Operation, parameter: &Parameter) -> Option<usize> {
-    let parts = operation.path.segments.iter().flat_map(|segment| &segment.parts);
-    let mut names = parts
-        .filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
-    names.position(|name| *name == parameter.name.wire)
+    operation.path.parameters().position(|name| name == parameter.name.wire)
 }
 
 fn multipart<'a>(old: Option<&'a Media>, new: &'a Media) -> Vec<Pair<'a>> {

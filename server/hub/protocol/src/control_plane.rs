@@ -2,8 +2,6 @@
 
 use crate::connection::{Connection, Target};
 use crate::endpoints::Hosts;
-use crate::errors::invalid_uri;
-use crate::kinds::Endpoint;
 use crate::kubeconfig::InvalidKubeconfig;
 use k8s_openapi::{ClusterResourceScope, NamespaceResourceScope};
 use kube::api::PostParams;
@@ -22,7 +20,6 @@ pub struct ControlPlane {
     pub(crate) connection: Arc<Connection>,
     pub(crate) hosts: Arc<Hosts>,
     url: String,
-    certificate_authority: Option<Vec<Vec<u8>>>,
 }
 
 impl ControlPlane {
@@ -44,22 +41,12 @@ impl ControlPlane {
 
     fn with_connection(connection: Connection) -> Self {
         let first = connection.present();
-        Self {
-            connection: Arc::new(connection),
-            hosts: Arc::default(),
-            url: first.url(),
-            certificate_authority: first.config.root_cert.clone(),
-        }
+        Self { connection: Arc::new(connection), hosts: Arc::default(), url: first.url() }
     }
 
     /// The URL at the start, without the path of a workspace.
     pub fn url(&self) -> &str {
         &self.url
-    }
-
-    /// The certificates that verified the control plane at the start, in DER.
-    pub fn certificate_authority(&self) -> Option<&[Vec<u8>]> {
-        self.certificate_authority.as_deref()
     }
 
     /// The certificates that verify the control plane now, in DER.
@@ -112,24 +99,6 @@ impl ControlPlane {
         K: Resource<DynamicType = (), Scope = NamespaceResourceScope>,
     {
         Api::default_namespaced(self.workspace(workspace))
-    }
-
-    /// A client for the objects of an export in one logical cluster, or in all that bind it if
-    /// `cluster` is `*`.
-    ///
-    /// The host of the endpoint is ignored, which is only right for a single shard. See
-    /// [`virtual_workspaces`](Self::virtual_workspaces) and
-    /// [`follow_endpoints`](Self::follow_endpoints).
-    pub fn virtual_workspace(
-        &self,
-        endpoint: &Endpoint,
-        cluster: &str,
-    ) -> Result<Client, kube::Error> {
-        let url: http::Uri = endpoint.url.parse().map_err(invalid_uri)?;
-        Ok(self.connection.client(
-            Target::Server,
-            format!("{}/clusters/{cluster}", url.path().trim_end_matches('/')),
-        ))
     }
 
     /// Reads a path in a workspace with the token of another account.

@@ -2,6 +2,7 @@
 //!
 //! Descriptions name settings and outputs, and never their values, which can be secrets.
 
+use counterpart_provisioner_protocol::is_same;
 use serde_json::Value;
 
 use crate::change::{Change, Settings};
@@ -66,24 +67,6 @@ impl State {
                     .map(|(name, _)| format!("does not have the applied value for `{name}`"))
             }
         }
-    }
-}
-
-/// Whether a reported value agrees with the applied one: `20.0` with `20`, and objects in the
-/// properties that both have.
-pub(crate) fn is_same(applied: &Value, found: &Value) -> bool {
-    match (applied, found) {
-        (Value::Number(applied), Value::Number(found)) => {
-            applied == found || applied.as_f64() == found.as_f64()
-        }
-        (Value::Array(applied), Value::Array(found)) => {
-            applied.len() == found.len()
-                && applied.iter().zip(found).all(|(applied, found)| is_same(applied, found))
-        }
-        (Value::Object(applied), Value::Object(found)) => applied
-            .iter()
-            .all(|(name, applied)| found.get(name).is_none_or(|found| is_same(applied, found))),
-        _ => applied == found,
     }
 }
 

@@ -1,8 +1,7 @@
 //! Operations, and the responses that generated code sends for them.
 
 use counterpart_model::{
-    Fault, FaultAnswer, Operation, PathPart, PathTemplate, Phase, PreparedId, RejectRule,
-    RequestBody, Served,
+    Fault, FaultAnswer, Operation, PathTemplate, Phase, PreparedId, RejectRule, RequestBody, Served,
 };
 
 use super::super::graph::{Fact, Node, Part, Role, Spelled};
@@ -119,10 +118,7 @@ pub(super) fn route(node: &mut Node, method: &str, path: &str) {
 
 /// The position of a parameter among those of the path, counted from 1.
 pub(super) fn position_in_path(path: &PathTemplate, name: &str) -> Option<usize> {
-    let parts = path.segments.iter().flat_map(|segment| &segment.parts);
-    let mut names = parts
-        .filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
-    names.position(|other| other == name).map(|at| at + 1)
+    path.parameters().position(|other| other == name).map(|at| at + 1)
 }
 
 /// Adds the order of the checks that can fail for the operation.

@@ -462,10 +462,7 @@ pub(super) fn constants(object: &Object) -> Members {
 
 pub(super) fn object<'t>(types: &'t Types, ty: &Type) -> Option<&'t Object> {
     match types.target(ty) {
-        Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
-            Shape::Object(object) => Some(object),
-            _ => None,
-        },
+        Type::Named(id) | Type::Boxed(id) => types.get(*id).shape.object(),
         _ => None,
     }
 }

@@ -178,7 +178,8 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
         .filter_map(|parameter| parameter.get("name")?.as_str())
         .collect();
     let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
-    let added: Vec<String> = path::parameters(&template)
+    let added: Vec<String> = template
+        .parameters()
         .filter(|name| !declared.contains(name))
         .map(overlay::yaml_string)
         .map(|name| format!("{{ name: {name}, in: path, required: true, {string} }}"))

@@ -10,8 +10,8 @@ use super::naming;
 use super::site::{self, Found, Site};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
+use counterpart_formats::uri::percent_encoded;
 use counterpart_model::{Docs, PathPart, PathSegment, PathTemplate};
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// What a webhook has in addition to an operation.
 #[derive(Debug, Clone)]
@@ -192,9 +192,7 @@ fn separate_paths(sites: &mut [Site<'_>]) {
 
 /// A path with one segment. A name is any text, so it is percent-encoded.
 fn path_of(name: &str) -> PathTemplate {
-    const ENCODED: &AsciiSet =
-        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
-    let text = format!("/{}", utf8_percent_encode(name, ENCODED));
+    let text = format!("/{}", percent_encoded(name));
     PathTemplate {
         text,
         segments: vec![PathSegment { parts: vec![PathPart::Literal(name.to_owned())] }],

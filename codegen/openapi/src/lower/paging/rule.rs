@@ -1,8 +1,8 @@
 //! A rule for pages, as the user writes it.
 
 use super::fit::path_of;
-use crate::lower::media_type::is_token;
 use counterpart_formats::json_pointer::is_json_pointer;
+use counterpart_formats::media_type::is_token;
 use counterpart_model::{ListEnd, PageInput};
 use serde::{Deserialize, Deserializer, Serialize};
 

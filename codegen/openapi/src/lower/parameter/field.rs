@@ -1,7 +1,7 @@
 //! The fields of a request: one for each parameter, and one for the body.
 
 use super::super::names::{Claim, Scope, snake};
-use counterpart_model::{Parameter, Place};
+use counterpart_model::Parameter;
 
 /// The field that holds the request body.
 pub(in super::super) const BODY: &str = "body";
@@ -11,7 +11,7 @@ pub(in super::super) const BODY: &str = "body";
 pub(super) fn name(parameters: &mut [Parameter]) {
     let claim = |parameter: &Parameter| {
         let wire = &parameter.name.wire;
-        let place = word(parameter.place);
+        let place = parameter.place.as_str();
         Claim::field(wire)
             .or(snake(&format!("{place} {wire}")))
             .ordered_by(&format!("{wire} {place}"))
@@ -21,14 +21,5 @@ pub(super) fn name(parameters: &mut [Parameter]) {
     scope.take(BODY);
     for (parameter, rust) in parameters.iter_mut().zip(scope.assign(&claims)) {
         parameter.name.rust = rust;
-    }
-}
-
-fn word(place: Place) -> &'static str {
-    match place {
-        Place::Path => "path",
-        Place::Query => "query",
-        Place::Header => "header",
-        Place::Cookie => "cookie",
     }
 }

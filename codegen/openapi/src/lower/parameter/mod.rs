@@ -78,7 +78,7 @@ pub(super) fn lower<'a>(
     let (merged, mut failed) = merged(lowering, site);
     for written in merged {
         if written.place == Place::Path
-            && !path::parameters(&site.template).any(|name| name == written.name)
+            && !site.template.parameters().any(|name| name == written.name)
         {
             unused(lowering, site, &written);
             continue;
@@ -422,7 +422,7 @@ fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a
 
 /// Adds parameters that are in the path, but that the document does not declare.
 fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut Vec<Parameter>) {
-    for name in path::parameters(&site.template) {
+    for name in site.template.parameters() {
         let declared = |known: &Parameter| known.place == Place::Path && known.name.wire == name;
         if parameters.iter().any(declared) {
             continue;

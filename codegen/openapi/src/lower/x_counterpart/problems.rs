@@ -124,7 +124,7 @@ fn members<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<ExtensionMemb
             continue;
         };
         let Some(schema) = lowering.x_member(object, "schema") else { continue };
-        let required = lowering.x_flag(object, "required", false);
+        let required = lowering.x_flag(object, "required");
         let means = object.get("means").and_then(|value| lowering.x_string(value));
         members.push(ExtensionMember {
             name: member.name,

@@ -107,16 +107,11 @@ impl<'a> Lowering<'a> {
         number
     }
 
-    pub(in super::super) fn x_flag(
-        &mut self,
-        node: Node<'a>,
-        member: &str,
-        otherwise: bool,
-    ) -> bool {
-        let Some(value) = node.get(member) else { return otherwise };
+    pub(in super::super) fn x_flag(&mut self, node: Node<'a>, member: &str) -> bool {
+        let Some(value) = node.get(member) else { return false };
         let truth = value.as_bool();
         self.x_expect(value, truth.is_some(), "`true` or `false`");
-        truth.unwrap_or(otherwise)
+        truth.unwrap_or(false)
     }
 
     /// Reads an ISO 8601 duration, in milliseconds.

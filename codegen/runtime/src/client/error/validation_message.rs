@@ -11,6 +11,7 @@
 //! are [`normalized`].
 
 use crate::client::server_message::{LONGEST, normalized, one_line, public_properties};
+use crate::json::rules::assertion::arrays::items;
 use crate::json::{Kind, Mode, Value};
 use crate::message::plain_text;
 use std::fmt;
@@ -149,10 +150,4 @@ fn path(value: Value<'_>) -> Vec<String> {
     let segments =
         items(value).filter_map(|segment| plain_text(segment).or_else(|| index(segment)));
     plain_text(value).into_iter().chain(segments).collect()
-}
-
-/// The items of an array. Other values have none.
-fn items(value: Value<'_>) -> impl Iterator<Item = Value<'_>> {
-    let nodes = (value.kind() == Kind::Array).then(|| value.tape.elements(value.node));
-    nodes.into_iter().flatten().map(move |node| value.at(node))
 }

@@ -221,15 +221,18 @@ mod tests {
 
     /// Reads the first matching type: `Level`, a list of either, or `State`.
     fn name(value: Value<'_>) -> Option<String> {
-        value.any_of(&[
-            |value| Level::decode(value).map(|level| format!("{level:?}")),
-            |value| {
-                value
-                    .items(1, 1)
-                    .and_then(|items: Vec<Name>| Some(format!("[{}]", items.first()?.0)))
-            },
-            |value| State::decode(value).map(|state| format!("{state:?}")),
-        ])
+        value.anonymous_union(
+            crate::__private::UnionRule::AnyOf,
+            &[
+                |value| Level::decode(value).map(|level| format!("{level:?}")),
+                |value| {
+                    value
+                        .items(1, 1)
+                        .and_then(|items: Vec<Name>| Some(format!("[{}]", items.first()?.0)))
+                },
+                |value| State::decode(value).map(|state| format!("{state:?}")),
+            ],
+        )
     }
 
     struct Name(String);
@@ -248,10 +251,13 @@ mod tests {
     #[test]
     fn listed_values_select_the_variant_of_a_union() {
         let either = |value: Value<'_>| {
-            value.any_of(&[
-                |value| State::decode(value).map(|state| format!("{state:?}")),
-                |value| Other::decode(value).map(|other| format!("{other:?}")),
-            ])
+            value.anonymous_union(
+                crate::__private::UnionRule::AnyOf,
+                &[
+                    |value| State::decode(value).map(|state| format!("{state:?}")),
+                    |value| Other::decode(value).map(|other| format!("{other:?}")),
+                ],
+            )
         };
         let read = |text: &str| Mode::Response.read(text.as_bytes(), either).unwrap();
         assert_eq!(read(r#""gone""#), "Gone");

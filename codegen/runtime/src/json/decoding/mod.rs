@@ -77,13 +77,6 @@ pub fn read<T>(bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, Deco
     Mode::Strict.read_as_sent(bytes, read, None)
 }
 
-/// Decodes a JSON text in which strings may stand for numbers and booleans, as in parameters and
-/// forms.
-pub fn read_texts<T>(text: &str, read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
-    let tape = Tape::of_texts(text).map_err(DecodeError::Syntax)?;
-    tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
-}
-
 /// How closely a value has to follow its schema.
 ///
 /// In this order, each method that asks for several modes needs only one comparison.

@@ -258,12 +258,6 @@ impl<'t> Value<'t> {
         match self.byte() {
             b't' => Some(true),
             b'f' => Some(false),
-            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("true") => {
-                Some(true)
-            }
-            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("false") => {
-                Some(false)
-            }
             _ => self.respelled_boolean().or_else(|| self.shape(&error_text::BOOLEAN)),
         }
     }

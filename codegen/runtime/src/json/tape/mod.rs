@@ -62,7 +62,7 @@ impl Node {
 pub struct Tape<'a> {
     text: &'a str,
     nodes: Vec<Node>,
-    /// Whether strings may be decoded as numbers and booleans.
+    /// Whether strings may be decoded as numbers.
     pub(crate) lax: Cell<bool>,
     pub(crate) notes: Notes,
     pub(crate) limits: Limits,
@@ -136,12 +136,6 @@ impl<'a> Tape<'a> {
     /// Scans a complete JSON text.
     pub fn new(bytes: &'a [u8]) -> Result<Self, SyntaxError> {
         Scanned::new(bytes).map(|scanned| scanned.into_tape(Mode::Strict, None))
-    }
-
-    /// Scans a text in which strings may stand for numbers and booleans, as in parameters and
-    /// forms.
-    pub fn of_texts(text: &'a str) -> Result<Self, SyntaxError> {
-        Self::new(text.as_bytes()).inspect(|tape| tape.lax.set(true))
     }
 
     #[inline]

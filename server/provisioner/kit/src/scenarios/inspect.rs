@@ -2,12 +2,12 @@
 
 use std::slice::from_ref;
 
-use counterpart_provisioner_protocol::DAMAGE;
+use counterpart_provisioner_protocol::{DAMAGE, is_same};
 use serde_json::{Value, json};
 
 use crate::change::{Call, Change, Settings};
 use crate::session::{Blocked, Checked, Session};
-use crate::state::{State, is_same};
+use crate::state::State;
 
 pub(super) fn never_created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("never");

@@ -130,27 +130,19 @@ pub(super) fn problem(problem: &mut Problem, before: &Problem) {
 pub(super) fn definitions(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
     for (id, before) in &pairs.shapes {
         let before = &earlier.types.get(*before).shape;
-        let own = outlined(contract, variants(&contract.types.get(*id).shape));
-        let corresponding = corresponding(&own, &outlined(earlier, variants(before)));
+        let own = outlined(contract, contract.types.get(*id).shape.variants());
+        let corresponding = corresponding(&own, &outlined(earlier, before.variants()));
         match (&mut contract.types.get_mut(*id).shape, before) {
             (Shape::Object(object), Shape::Object(before)) => self::object(object, before),
             (Shape::Enum(values), Shape::Enum(before)) => self::values(values, before),
             (Shape::Tagged(union), _) => {
-                self::union(&mut union.variants, &corresponding, variants(before));
+                self::union(&mut union.variants, &corresponding, before.variants());
             }
             (Shape::Untagged(union), _) => {
-                self::union(&mut union.variants, &corresponding, variants(before));
+                self::union(&mut union.variants, &corresponding, before.variants());
             }
             _ => {}
         }
-    }
-}
-
-fn variants(shape: &Shape) -> &[UnionVariant] {
-    match shape {
-        Shape::Tagged(union) => &union.variants,
-        Shape::Untagged(union) => &union.variants,
-        _ => &[],
     }
 }
 

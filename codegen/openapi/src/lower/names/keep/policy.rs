@@ -1,7 +1,7 @@
 //! Updates policies when fields are renamed, since they contain names of fields.
 
 use counterpart_model::{
-    Aggregate, Content, Contract, Name, Object, Operation, Policy, Shape, Type, TypeId,
+    Aggregate, Content, Contract, Name, Object, Operation, Policy, Type, TypeId,
 };
 
 pub(super) fn refresh(contract: &mut Contract) {
@@ -69,10 +69,7 @@ fn answers<'c>(
 }
 
 fn object<'c>(contract: &'c Contract, ty: &'c Type) -> Option<&'c Object> {
-    match &contract.types.get(definition(contract, ty)?).shape {
-        Shape::Object(object) => Some(object),
-        _ => None,
-    }
+    contract.types.get(definition(contract, ty)?).shape.object()
 }
 
 fn items<'c>(contract: &'c Contract, ty: &'c Type) -> Option<&'c Type> {

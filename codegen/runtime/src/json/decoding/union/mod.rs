@@ -46,7 +46,7 @@ pub use untagged::{UnionRule, Variants};
 pub use visit::SchemaId;
 pub(crate) use visit::Visits;
 
-use crate::json::{Encode, Value};
+use crate::json::Value;
 use slots::Slots;
 use std::borrow::Cow;
 
@@ -153,28 +153,13 @@ impl<'t> Value<'t> {
         self.tape.notes.attempt(|| read(self))
     }
 
-    /// Decodes the only variant that matches. In responses, several may match.
-    pub fn one_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        self.anonymous_union(UnionRule::OneOf, variants)
-    }
-
-    /// Decodes the matching variant that [`UnionRule::AnyOf`] selects.
-    pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        self.anonymous_union(UnionRule::AnyOf, variants)
-    }
-
-    /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the
-    /// value, `several` receives them as well.
-    pub fn any_of_or<T: Encode>(
+    /// A union without a [`SchemaId`], whose verdicts cannot be remembered. Tests compare it with
+    /// [`untagged`](Self::untagged).
+    pub fn anonymous_union<T>(
         self,
-        several: fn(Vec<T>) -> T,
+        rule: UnionRule<T>,
         variants: &[ReadVariant<'t, T>],
     ) -> Option<T> {
-        self.anonymous_union(UnionRule::Several(several), variants)
-    }
-
-    /// A union without a [`SchemaId`], whose verdicts cannot be remembered.
-    fn anonymous_union<T>(self, rule: UnionRule<T>, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         let _level = self.descend()?;
         self.spend_on_repeating(self.nodes())?;
         let slots = Slots::new(rule, variants);

@@ -3,7 +3,7 @@
 use super::{Assertion, Rules, Seen, Tracking, all, objects, violates};
 use crate::json::{Kind, Value, error_text};
 
-pub(super) fn items(value: Value<'_>) -> impl Iterator<Item = Value<'_>> {
+pub(crate) fn items(value: Value<'_>) -> impl Iterator<Item = Value<'_>> {
     let array = (value.kind() == Kind::Array).then(|| value.tape.elements(value.node));
     array.into_iter().flatten().map(move |node| value.at(node))
 }

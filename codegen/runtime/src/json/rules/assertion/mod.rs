@@ -1,6 +1,6 @@
 //! JSON Schema keywords that Rust types cannot express, as a tree that is evaluated over a value.
 
-mod arrays;
+pub(crate) mod arrays;
 mod combinators;
 mod objects;
 mod scalars;

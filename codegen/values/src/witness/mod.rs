@@ -57,6 +57,8 @@ pub struct Search<'c> {
     new: &'c Contract,
     values: Values<'c>,
     new_validator: Validator<'c>,
+    /// True once a change has had no example, and a route to it may have been too long.
+    has_missed_deep_change: bool,
 }
 
 impl<'c> Search<'c> {
@@ -67,6 +69,7 @@ impl<'c> Search<'c> {
             new,
             values: Values::new(&old.types, &Budget::default()),
             new_validator: Validator::new(&new.types, Side::Request),
+            has_missed_deep_change: false,
         }
     }
 
@@ -81,14 +84,22 @@ impl<'c> Search<'c> {
         }
     }
 
-    /// Returns true once the [budget](Self::with_budget) is spent. No more examples are found then.
+    /// Returns true if an example may be missing because the [budget](Self::with_budget) is spent,
+    /// or because a change is nested too deeply.
     pub fn is_exhausted(&self) -> bool {
-        self.values.budget().is_exhausted()
+        self.values.budget().is_exhausted() || self.has_missed_deep_change
     }
 
     /// An example for a change, if one is found. There is none if other keywords already excluded
     /// the same values.
     pub fn example(&mut self, narrowing: &Narrowing) -> Option<Example<'c>> {
+        let found = self.in_operations(narrowing);
+        self.has_missed_deep_change |=
+            std::mem::take(&mut self.values.is_too_deep) && found.is_none();
+        found
+    }
+
+    fn in_operations(&mut self, narrowing: &Narrowing) -> Option<Example<'c>> {
         let old = self.old;
         let new = self.new;
         let operations = narrowing.operations.iter();

@@ -13,6 +13,10 @@ use crate::build::Policy;
 /// The number of routes to a definition. A second one helps if no valid value takes the first.
 const MAX_WAYS_IN: usize = 3;
 
+/// The longest way to a definition. A deeper example is costly, and an operation closer to the
+/// change may have a readable one.
+const MAX_HOPS: usize = 32;
+
 #[derive(Debug, Clone)]
 pub(super) struct Route {
     /// The objects and arrays on the way, the outermost first.
@@ -83,8 +87,10 @@ fn to_definition(values: &mut Values<'_>, start: Route, wanted: TypeId) -> Vec<R
     while let Some(route) = open.pop_front().filter(|_| found.len() < MAX_WAYS_IN) {
         let (targets, others): (Vec<_>, Vec<_>) =
             route.targets.iter().cloned().partition(|one| one.definitions.contains(&wanted));
+        values.is_too_deep |= route.hops.len() == MAX_HOPS;
         for container in others {
             if container.ty != Type::Json
+                && route.hops.len() < MAX_HOPS
                 && container.definitions.last().is_none_or(|id| entered.insert(*id))
             {
                 let keys = declared_keys(values, &container);

@@ -32,13 +32,21 @@ pub(super) struct Values<'c> {
     /// contains itself.
     smallest: HashMap<TypeId, Option<Literal>>,
     patterns: HashMap<String, Option<Regular>>,
+    /// Set when a route is given up because of its length.
+    pub(super) is_too_deep: bool,
 }
 
 impl<'c> Values<'c> {
     pub(super) fn new(types: &'c Types, budget: &Budget) -> Self {
         let validator = Validator::new(types, Side::Request).with_budget(budget);
         let sampler = Sampler::new(types, 0).with_budget(budget);
-        Self { validator, sampler, smallest: HashMap::new(), patterns: HashMap::new() }
+        Self {
+            validator,
+            sampler,
+            smallest: HashMap::new(),
+            patterns: HashMap::new(),
+            is_too_deep: false,
+        }
     }
 
     pub(super) fn types(&self) -> &'c Types {

@@ -10,6 +10,7 @@ use super::super::note::{Edit, Flow, Location};
 use super::super::place::Place;
 use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb, Wording};
+use super::explored::Pair;
 use super::regrouping::{QueryNames, Regrouping};
 use super::{Comparison, Pairing, Site};
 
@@ -21,7 +22,9 @@ pub(super) struct Walk<'c, 'g> {
     comparison: &'c mut Comparison<'g>,
     site: Site,
     /// Pairs that were compared, since an inline schema can contain itself or occur at many places.
-    seen: HashSet<([NodeId; 2], Flow)>,
+    seen: HashSet<Pair>,
+    /// The pair whose facts and parts are being compared.
+    current: Pair,
 }
 
 impl<'c, 'g> Walk<'c, 'g> {
@@ -30,7 +33,8 @@ impl<'c, 'g> Walk<'c, 'g> {
         nodes: [NodeId; 2],
         location: &Location,
     ) -> Site {
-        let mut walk = Self { comparison, site: Site::default(), seen: HashSet::new() };
+        let current = (nodes, location.flow);
+        let mut walk = Self { comparison, site: Site::default(), seen: HashSet::new(), current };
         walk.nodes(nodes, location);
         walk.site.notes.sort_by(|one, other| one.sentence.cmp(&other.sentence));
         walk.site
@@ -43,14 +47,31 @@ impl<'c, 'g> Walk<'c, 'g> {
     fn record(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &Wording) {
         let note = self.comparison.note(nodes, location, edit, text);
         self.site.notes.push(note);
+        self.mark_as_differing();
+    }
+
+    /// Keeps later walks from skipping the current pair. That includes differences which aren't
+    /// noted at this location, but could be at another.
+    fn mark_as_differing(&mut self) {
+        self.comparison.explored.add_difference(self.current, self.current);
     }
 
     fn nodes(&mut self, nodes: [NodeId; 2], location: &Location) {
-        if self.comparison.classes.same(nodes[0], nodes[1])
-            || !self.seen.insert((nodes, location.flow))
-        {
+        if self.comparison.classes.same(nodes[0], nodes[1]) {
             return;
         }
+
+        let pair = (nodes, location.flow);
+        let has_nothing_new = self.comparison.explored.has_nothing_new(pair, &self.seen);
+        self.comparison.explored.link(self.current, pair);
+        if self.seen.insert(pair) && !has_nothing_new {
+            let holder = std::mem::replace(&mut self.current, pair);
+            self.contents(nodes, location);
+            self.current = holder;
+        }
+    }
+
+    fn contents(&mut self, nodes: [NodeId; 2], location: &Location) {
         let [old, new] = nodes.map(|node| self.node(node));
         if old.has(Topic::Fingerprint) || new.has(Topic::Fingerprint) {
             let text =
@@ -64,7 +85,7 @@ impl<'c, 'g> Walk<'c, 'g> {
             return self.record(nodes, location, Edit::Unknown, &text);
         }
         let flow = location.flow.with_proof(Values::new(self.comparison).of_conditions(nodes));
-        let location = &self.facts(nodes, &Location { flow, ..location.clone() });
+        let location = &self.facts(nodes, Location { flow, ..location.clone() });
         let mut parts: BTreeSet<&Part> = old.parts.keys().chain(new.parts.keys()).collect();
         if matches!(new.role, Role::Operation { .. }) {
             self.codes(nodes, location, &mut parts);
@@ -78,10 +99,17 @@ impl<'c, 'g> Walk<'c, 'g> {
     }
 
     /// Notes the facts and remarks that differ, and returns the location for the parts.
-    fn facts(&mut self, nodes: [NodeId; 2], location: &Location) -> Location {
+    fn facts(&mut self, nodes: [NodeId; 2], location: Location) -> Location {
         let [old, new] = nodes.map(|node| self.node(node));
+        if old.facts == new.facts && old.remarks == new.remarks {
+            return location;
+        }
+
         let differences = words::differences(&old.facts, &new.facts);
         let remarks = words::differences(&old.remarks, &new.remarks);
+        if !remarks.is_empty() {
+            self.mark_as_differing();
+        }
         let has_new_name =
             differences.iter().any(|fact| matches!(fact.topic, Topic::Name | Topic::OperationId));
         let follows_name =
@@ -96,12 +124,12 @@ impl<'c, 'g> Walk<'c, 'g> {
             _ => false,
         };
         for remark in remarks.into_iter().filter(|remark| !is_implied(remark)) {
-            self.record(nodes, location, Edit::Remark(remark.clone()), &remark.text);
+            self.record(nodes, &location, Edit::Remark(remark.clone()), &remark.text);
         }
         for difference in differences {
-            self.record(nodes, location, Edit::Fact(difference.clone()), &difference.text);
+            self.record(nodes, &location, Edit::Fact(difference.clone()), &difference.text);
         }
-        Location { is_renamed, ..location.clone() }
+        Location { is_renamed, ..location }
     }
 
     /// Notes error responses that have codes in only one version, and removes their parts from
@@ -238,6 +266,11 @@ impl<'c, 'g> Walk<'c, 'g> {
         if old.len() == new.len() && are_equal(classes) {
             return;
         }
+        // Most parts have one node, and searching for its partner would be half of the walk.
+        if let ([old], [new]) = (old, new) {
+            return self.pair(part, holders, [*old, *new], location);
+        }
+
         let mut pairing = Pairing::new(old.to_vec(), new.to_vec());
         pairing.by(|node| Some(classes.of(node)));
         pairing.pairs.clear();
@@ -278,6 +311,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         let mut location = outer.step(part, self.node(node), self.node(node));
         let variants = if verb == Verb::Added { [None, Some(node)] } else { [Some(node), None] };
         location.flow = self.through(part, holders, variants, location.flow);
+        self.mark_as_differing();
         // The schema decides what the XML form has.
         if !location.place.is_in_xml() {
             let text = self.whole(part, node, verb);
@@ -323,6 +357,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         } else if new.name.is_some() {
             let at = self.comparison.component(nodes);
             self.site.inner.insert((location.flow, at));
+            self.mark_as_differing();
         } else {
             if let Some(name) = &new.listed_name {
                 location.listed_place = Some(Place::component(name));

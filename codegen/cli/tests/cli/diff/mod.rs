@@ -8,6 +8,7 @@ mod edits;
 mod examples;
 mod exemptions;
 mod keywords;
+mod linked;
 mod openapi;
 mod properties;
 mod proto;

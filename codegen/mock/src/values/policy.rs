@@ -19,14 +19,12 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
         self.sampler.validator()
     }
 
-    fn value(&mut self, ty: &Type, mut place: Part<'_, 'd>) -> Option<Literal> {
+    fn value(&mut self, ty: &Type, place: Part<'_, 'd>) -> Option<Literal> {
         self.steps += 1;
         if self.steps > MAX_STEPS {
             return None;
         }
-        if let (None, Some(id)) = (place.source.schema, definition_of(ty)) {
-            place.source.schema = self.document.node(&self.types().get(id).origin);
-        }
+        let place = self.with_schema(ty, place);
         match self.given(ty, place) {
             Ok(value) => Some(value),
             Err(invalid) => {

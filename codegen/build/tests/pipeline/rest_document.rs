@@ -40,3 +40,27 @@ fn a_method_is_only_a_read_if_all_of_its_routes_are() {
     let code: String = product.files.iter().map(|file| file.text.as_str()).collect();
     assert!(code.contains("=> unary_read look ") && code.contains("=> unary both "), "{code}");
 }
+
+#[test]
+fn the_query_parameters_of_densely_linked_messages_are_limited() {
+    let fields = |depth: usize| -> Vec<String> {
+        (2..32).map(|number| format!("M{depth} f{number} = {number};")).collect()
+    };
+    let message = |depth: usize| {
+        format!("message M{depth} {{ string id = 1; {} }}", fields(depth + 1).concat())
+    };
+    let proto = format!(
+        "syntax = 'proto3'; import 'google/api/annotations.proto';
+        service Maze {{ rpc Find(M0) returns (M3) {{ option (google.api.http).get = '/find'; }} }}
+        message M3 {{ string id = 1; }} {}",
+        [0, 1, 2].map(message).concat()
+    );
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-maze");
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join("maze.proto"), proto).unwrap();
+    let imports = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/toolkit/protos");
+    let build = Build::new(folder.join("maze.proto")).include(&folder).include(&imports);
+
+    let text = build.rest_document().unwrap();
+    assert_eq!(text.matches(r#""in": "query""#).count(), 1 + 30 + 30 * 30);
+}

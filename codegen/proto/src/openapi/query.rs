@@ -11,10 +11,16 @@ use crate::lower::value_kind;
 /// Each level can multiply the number of parameters.
 const MAX_DEPTH: usize = 4;
 
+/// The limit for [`Level::branching`], which keeps densely linked messages from having millions of
+/// parameters.
+const MAX_BRANCHING: usize = 10_000;
+
 /// A message within a request.
 struct Level<'p> {
     /// This message, and those around it.
     messages: Vec<MessageDescriptor>,
+    /// The product of the numbers of message fields in `messages`.
+    branching: usize,
     /// Empty, or `author.`.
     prefix: String,
     usage: Use,
@@ -32,12 +38,25 @@ pub(super) fn parameters(
 ) -> Vec<Value> {
     let level = Level {
         messages: vec![request.clone()],
+        branching: message_fields(request),
         prefix: String::new(),
         usage,
         is_required: true,
         omitted,
     };
     level.of_message(request, schemas)
+}
+
+/// Returns the field's message, if that message's fields are parameters of their own.
+fn nested_message(field: &FieldDescriptor) -> Option<MessageDescriptor> {
+    let inner = field.kind().as_message()?.clone();
+    let is_single = !field.is_list() && !field.is_map();
+    (is_single && !has_text_form(&inner) && inner.package_name() != "google.protobuf")
+        .then_some(inner)
+}
+
+fn message_fields(message: &MessageDescriptor) -> usize {
+    message.fields().filter(|field| nested_message(field).is_some()).count()
 }
 
 impl Level<'_> {
@@ -93,16 +112,15 @@ impl Level<'_> {
 
         let value_kind = value_kind(field);
         if let Some(inner) = value_kind.as_message().filter(|inner| !has_text_form(inner)) {
-            let is_too_deep = self.messages.len() == MAX_DEPTH || self.messages.contains(inner);
-            if field.is_list()
-                || field.is_map()
-                || is_too_deep
-                || inner.package_name() == "google.protobuf"
-            {
+            let is_too_deep = self.messages.len() == MAX_DEPTH
+                || self.branching > MAX_BRANCHING
+                || self.messages.contains(inner);
+            if is_too_deep || nested_message(field).is_none() {
                 return Vec::new();
             }
             let level = Level {
                 messages: self.messages.iter().chain([inner]).cloned().collect(),
+                branching: self.branching.saturating_mul(message_fields(inner)),
                 prefix: format!("{name}."),
                 usage: schemas.inner_use(field, self.usage),
                 is_required: is_required || !omitted.is_empty(),

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use super::knowledge::Knowledge;
 use super::knowledge::keys::distinct_properties;
-use super::long_lists::MAX_ITEMS;
+use super::long_lists::may_be_shortened;
 use super::probe::{Probe, USUAL};
 use super::safety::gate::Cleared;
 use super::sender::Sender;
@@ -173,7 +173,7 @@ fn read_json(sender: &mut Sender, request: &Cleared) -> Option<Value> {
 /// Whether nothing suggests that a list has other pages: no parameter, request body or envelope.
 /// A list that may have been shortened counts as a page.
 pub(super) fn is_unpaged(operation: &Operation, response: &Value) -> bool {
-    response.as_array().is_some_and(|items| items.len() < MAX_ITEMS)
+    response.as_array().is_some_and(|items| !may_be_shortened(items))
         && operation.body.is_none()
         && !has_pages(operation)
 }

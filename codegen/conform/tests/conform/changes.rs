@@ -434,10 +434,31 @@ fn only_the_start_of_a_very_long_list_is_checked() {
         json!({ "type": "array", "minItems": 10_001, "items": { "type": "integer" } });
 
     let text = document(&json!({ "/jobs": { "get": list } }));
-    let message = "GET /jobs: only the first 10000 items of a list in the response were checked";
+    let message = "GET /jobs: only the start of a long list or map in the response was checked";
     let report = run(&url, &text, &[], plan(Calls::Reading));
     assert_eq!(complaints(&report), format!("warn {message}"));
 
     let report = run(&url, &text, &[], plan(Calls::Reading).fail_on_changes());
     assert_eq!(complaints(&report), format!("fail {message}"));
+}
+
+#[test]
+fn shortening_only_excuses_what_was_removed() {
+    let counts: Value = (0..10_001).map(|at| (format!("{at:05}"), 1)).collect();
+    let url = listen(move |request| match (request.method.as_str(), &request.segments()[..]) {
+        ("GET", ["stats"]) => Reply::json(200, &json!({ "counts": counts, "tags": [] })),
+        _ => Reply::json(404, &json!({})),
+    });
+    let complaints_with = |min_tags: u32| {
+        let counts = json!({ "type": "object", "required": ["10000"] });
+        let tags = json!({ "type": "array", "minItems": min_tags });
+        let mut read = operation(200);
+        read["responses"]["200"]["content"]["application/json"]["schema"] =
+            object(&json!({ "counts": counts, "tags": tags }), &[]);
+        let text = document(&json!({ "/stats": { "get": read } }));
+        complaints(&run(&url, &text, &[], plan(Calls::Reading)))
+    };
+
+    assert!(!complaints_with(0).contains("fail"), "{}", complaints_with(0));
+    assert!(complaints_with(1).contains("`/tags` must have at least 1 item"));
 }

@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::distant::says_it_creates;
 use super::{Learner, last_id};
 use crate::campaign::knowledge::keys::Listing;
-use crate::campaign::long_lists::MAX_ITEMS;
+use crate::campaign::long_lists::may_be_shortened;
 use crate::campaign::probe::any_string;
 use crate::draft::Draft;
 use crate::operation_index::OperationIndex;
@@ -116,8 +116,7 @@ impl<'c> Learner<'_, 'c> {
         survey.beyond_list = highest + 1..survey.vacancy.as_ref().and_then(number_of).unwrap_or(0);
 
         // Resources found by the search also reveal keys, and show that the list is incomplete.
-        let may_have_pages =
-            listed.as_ref().is_none_or(|all| all.len() >= MAX_ITEMS) || !found.is_empty();
+        let may_have_pages = listed.as_deref().is_none_or(may_be_shortened) || !found.is_empty();
         let found = found.iter().map(|body| resource_in(body, &kind));
         let items: Vec<&Value> = listed.iter().flatten().chain(found).collect();
         let mut existing = items.clone();

@@ -129,8 +129,10 @@ impl<'c> Session<'c> {
         let status = response.status;
         let mut comparison =
             compare(self.known.contract, &self.known.responses, operation, &response);
-        if self.sender.with_long_lists.contains(&at) {
-            comparison.mismatches.retain(|mismatch| !long_lists::may_explain(&mismatch.key));
+        if self.sender.with_long_lists.contains(&at)
+            && let Some(body) = response.json()
+        {
+            comparison.mismatches.retain(|mismatch| !long_lists::may_explain(&mismatch.key, &body));
         }
         let is_success = (200..300).contains(&status)
             || (status < 400 && comparison.status == Some(Status::Exact(status)));

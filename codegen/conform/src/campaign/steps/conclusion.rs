@@ -11,7 +11,6 @@ use counterpart_values::resources::is_reading;
 use super::security::refused_credentials;
 use crate::campaign::findings::{Finding, Record};
 use crate::campaign::knowledge::Knowledge;
-use crate::campaign::long_lists::MAX_ITEMS;
 use crate::campaign::probe::Sent;
 use crate::campaign::safety::guard::Risk;
 use crate::campaign::sender::Sender;
@@ -70,7 +69,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         let outcome = if plan.fails_on_changes { Outcome::Fail } else { Outcome::Warn };
         for at in records.select(|at| sender.with_long_lists.contains(&at)) {
             let message =
-                format!("only the first {MAX_ITEMS} items of a list in the response were checked");
+                "only the start of a long list or map in the response was checked".to_owned();
             report.add(check(&known.title(at), outcome, message));
         }
     }

@@ -188,7 +188,7 @@ fn other_commands_find_the_crate_and_ignore_its_key() {
 }
 
 #[test]
-fn replacing_a_crate_from_0_1_that_has_no_key_warns_once() {
+fn replacing_a_crate_from_0_1_warns_once() {
     let version_check = ("api/src/lib.rs", "generated_for!(\"0.2\"", "generated_for!(\"0.1\"");
     // A CRD crate has no version check, but only had this feature with `v1`.
     let feature = ("api/Cargo.toml", "[features]\n", "[features]\nserde = []\n");
@@ -218,7 +218,7 @@ fn replacing_a_crate_from_0_1_that_has_no_key_warns_once() {
 
         make_old();
         set_key(&root, "v4");
-        assert!(!run(&root, "generate", 0).contains(STEPS), "{contract}");
+        assert!(run(&root, "generate", 0).contains(STEPS), "{contract}");
     }
 }
 

@@ -56,7 +56,10 @@ impl Failure {
                 format!("pattern `{shown}` is not enforced because it uses {what}"),
             )
             .note(format!("at character {}", at + 1))
-            .help("use several patterns in `allOf`, or exclude values with `not`"),
+            .help(
+                "use several patterns in `allOf`, or exclude values with `not`, which gives the \
+                 string its own type",
+            ),
             Self::TooLargeForProgenitor => Diagnostic::unsupported(
                 codes::PATTERN_TOO_LARGE,
                 format!("pattern `{shown}` is not enforced because it is too large for progenitor"),

@@ -80,7 +80,7 @@ To change a crate's options, edit its `counterpart.toml`.
 `Cargo.toml`, run `counterpart generate CONTRACT --output DIRECTORY`.";
 
 /// The arguments of `generate` that describe a single crate.
-const FOR_ONE_CRATE: [&str; 16] = [
+const FOR_ONE_CRATE: [&str; 17] = [
     "documents",
     "include",
     "overlay",
@@ -95,6 +95,7 @@ const FOR_ONE_CRATE: [&str; 16] = [
     "operation",
     "extern_package",
     "dependency",
+    "accept",
     "interface",
     "runtime",
 ];
@@ -201,6 +202,9 @@ pub(crate) struct CrateOptions {
     /// `google-types=0.3`. The source is a version, git URL or path. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
+    /// Suppress the diagnostics with this code, such as `CP1111`. Can be repeated.
+    #[arg(long, value_name = "CODE", value_delimiter = ',')]
+    pub(crate) accept: Vec<String>,
     /// Does nothing. Commands from the 0.1 manual pass `v4`.
     #[arg(long, hide = true, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,

@@ -139,6 +139,7 @@ fn chosen_options(
     options.client = arguments.client.or(options.client);
     options.enums = arguments.enums.or(options.enums);
     options.tolerant |= arguments.tolerant;
+    options.accept.0.extend_from_slice(&arguments.accept);
     // Both flags make one selection.
     if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
         (options.tag, options.operation) =
@@ -180,6 +181,7 @@ fn note_unsaved_options(arguments: &CrateOptions, chosen: &Config, saved: &Confi
             "operation",
             !arguments.operation.is_empty() && chosen.operation != saved.operation,
         ),
+        ("accept", "accept", chosen.accept != saved.accept),
         ("runtime", "runtime", chosen.runtime != saved.runtime),
         ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
         ("dependency", "dependencies", chosen.dependencies != saved.dependencies),

@@ -82,7 +82,7 @@ pub struct Config {
     pub(crate) keep_undeclared_properties: Option<bool>,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
-    pub(crate) accept: Paths,
+    pub accept: Paths,
     // Only `retired_keys.rs` reads these five.
     interface: Option<InterfaceName>,
     merge_files: Option<bool>,

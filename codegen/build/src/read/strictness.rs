@@ -38,8 +38,8 @@ fn as_error(warning: &Diagnostic) -> Diagnostic {
         return error;
     }
     error.note(format!(
-        "a server can't enforce this; to validate in a handler instead, remove it with an \
-         `--overlay`, or add {:?} to `accept` in `counterpart.toml`",
+        "a server would accept forbidden values; if your handlers reject them, add {:?} to \
+         `accept` in `counterpart.toml`, or pass it to `--accept` or `Build::accept`",
         warning.code.id
     ))
 }

@@ -122,6 +122,33 @@ fn an_unenforced_restriction_stops_a_server_unless_it_is_accepted() {
     }
 }
 
+#[test]
+fn only_an_unenforced_restriction_of_requests_stops_a_server() {
+    let schemas = "components:
+  schemas:
+    Name: { type: string, pattern: '(?<!a)b' }
+    Pet: { properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
+    Cat: { allOf: [{ $ref: '#/components/schemas/Pet' }, { properties: { name: NAME } }] }";
+    let content = |schema: &str| format!("content: {{ application/json: {{ schema: {schema} }} }}");
+    let body = |schema: &str| format!("requestBody: {{ {} }}, DONE", content(schema));
+    for (operation, is_error) in [
+        ("DONE".to_owned(), false),
+        (format!("responses: {{ '200': {{ description: A., {} }} }}", content("NAME")), false),
+        ("parameters: [{ name: a, in: query, schema: NAME }], DONE".to_owned(), true),
+        (body("{ properties: { responses: NAME } }"), true),
+        (body("{ $ref: '#/components/schemas/Pet' }"), true),
+    ] {
+        let document =
+            format!("openapi: 3.1.0\npaths: {{ /jars: {{ put: {{ {operation} }} }} }}\n{schemas}");
+        let root =
+            project("requests", &document.replace("NAME", "{ $ref: '#/components/schemas/Name' }"));
+        assert!(run(&root, SERVER, i32::from(is_error)).contains("[CP1111]"), "{operation}");
+
+        run(&root, &format!("{SERVER}-accepted --accept CP1111"), 0);
+        run(&root, "generate --output server-accepted --check", 0);
+    }
+}
+
 fn overlaid(name: &str, action: &str) -> PathBuf {
     let document = "openapi: 3.1.0
 security: [{ token: [] }]

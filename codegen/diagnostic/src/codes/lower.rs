@@ -170,7 +170,8 @@ crate::code::codes! {
     /// ```
     NULLABLE = "CP1109" "`nullable` does not exist in OpenAPI 3.1";
     /// A `pattern` must be a JavaScript (ECMA-262) regular expression. This pattern is invalid, so
-    /// it isn't enforced. For servers, this is an error unless `accept` lists the code.
+    /// it isn't enforced. In a server's requests, this is an error unless `accept` lists the
+    /// code.
     ///
     /// ```yaml
     /// type: string
@@ -186,7 +187,8 @@ crate::code::codes! {
     PATTERN_SYNTAX = "CP1110" "invalid regular expression";
     /// Lookarounds and backreferences can take exponential time, which would let any caller stall
     /// the server. Patterns that use them aren't enforced. The exception is a leading lookahead,
-    /// such as `^(?!admin)`. For servers, this is an error unless `accept` lists the code.
+    /// such as `^(?!admin)`. In a server's requests, this is an error unless `accept` lists the
+    /// code.
     ///
     /// ```yaml
     /// type: string
@@ -202,7 +204,8 @@ crate::code::codes! {
     /// ```
     PATTERN_NOT_LINEAR = "CP1111" "regular expression needs backtracking";
     /// Nested repetitions multiply, and the compiled expression exceeds the size limit. The pattern
-    /// is not enforced. For servers, this is an error unless `accept` lists the code.
+    /// is not enforced. In a server's requests, this is an error unless `accept` lists the
+    /// code.
     ///
     /// ```yaml
     /// type: string
@@ -465,8 +468,8 @@ crate::code::codes! {
     /// Inline schemas can be nested up to 100 levels deep. Each component, parameter and body can
     /// contain 2,000 inline schemas and properties, plus half of what remains in a shared pool of
     /// 200,000. The limit for the whole document is 800,000. A schema that's repeated by `allOf` or
-    /// a union counts each time. Schemas beyond these limits accept any JSON value. For servers,
-    /// this is an error unless `accept` lists the code.
+    /// a union counts each time. Schemas beyond these limits accept any JSON value. In a server's
+    /// requests, this is an error unless `accept` lists the code.
     ///
     /// Move schemas to `components` and refer to them with `$ref`.
     ///

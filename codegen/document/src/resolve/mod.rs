@@ -154,9 +154,13 @@ impl<'w> Resolver<'w> {
 
     /// The `$ref` at which an earlier [`follow`](Self::follow) of this object has failed.
     pub fn broken_link(&self, node: Node<'w>) -> Option<Node<'w>> {
-        let targets = self.targets.borrow();
-        let chain = std::iter::successors(Some(node), |link| *targets.get(&link.identity())?);
+        let chain = std::iter::successors(Some(node), |link| self.known_target(*link));
         chain.take(MAX_CHAIN + 1).last()?.get("$ref")
+    }
+
+    /// The direct target of a reference that has already been followed.
+    pub fn known_target(&self, node: Node<'w>) -> Option<Node<'w>> {
+        *self.targets.borrow().get(&node.identity())?
     }
 
     /// Follows one reference, and remembers its target.

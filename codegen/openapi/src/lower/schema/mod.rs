@@ -20,7 +20,8 @@
 //! - [`hint`] derives an inline schema's name from its position, and [`naming`] assigns all final
 //!   type names and resolves their collisions.
 //! - [`messages`] has the general diagnostics, such as an unknown keyword, type or format. The
-//!   others are in the file that detects the problem. [`report`] deduplicates and groups them.
+//!   others are in the file that detects the problem. [`report`] deduplicates and groups them,
+//!   and [`request_parts`] tells it which ones concern a server.
 //! - [`default_mapping`] reports a discriminator's `defaultMapping` as unsupported.
 //! - [`budget`] limits the number of inline schemas and properties that `allOf` and unions produce.
 //! - `print.rs` prints types for the snapshots in `tests/`.
@@ -66,6 +67,7 @@ mod naming;
 pub(super) mod print;
 mod reading;
 mod report;
+mod request_parts;
 mod shapes;
 #[cfg(test)]
 mod tests;
@@ -319,7 +321,8 @@ impl<'a> Schemas<'a> {
             }
         }
         self.names.assign(&mut self.types, |node| self.reader.pointer(node));
-        self.reader.report.finish(diagnostics);
+        let (root, resolver) = (self.reader.root, self.reader.resolver);
+        self.reader.report.finish(|| request_parts::request_parts(root, resolver), diagnostics);
         FinishedSchemas { types: self.types, unenforced, families: self.reader.families }
     }
 }

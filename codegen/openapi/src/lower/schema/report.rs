@@ -1,8 +1,9 @@
 //! Collects diagnostics about schemas. Schemas are read several times, but each problem is reported
 //! once.
 
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, codes::lower as codes};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, ErrorFor, codes::lower as codes};
 use counterpart_document::load::{Identity, Node};
+use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
 /// Maximum number of positions in a grouped diagnostic.
@@ -23,7 +24,7 @@ const UNENFORCED: &[&Code] = &[
 /// A diagnostic for the same problem at several positions.
 struct Group {
     diagnostic: Diagnostic,
-    places: usize,
+    places: Vec<Identity>,
 }
 
 #[derive(Default)]
@@ -65,15 +66,16 @@ impl Report {
         }
         let key = (code.id, subject.to_owned());
         if let Some(known) = self.index.get(&key).and_then(|at| self.groups.get_mut(*at)) {
-            known.places += 1;
-            if known.places <= SHOWN {
+            known.places.push(node.identity());
+            if known.places.len() <= SHOWN {
                 known.diagnostic = known.diagnostic.clone().at(node.place(), "also here");
             }
             return;
         }
         let (diagnostic, label) = make();
         self.index.insert(key, self.groups.len());
-        self.groups.push(Group { diagnostic: diagnostic.at(node.place(), label), places: 1 });
+        let diagnostic = diagnostic.at(node.place(), label);
+        self.groups.push(Group { diagnostic, places: vec![node.identity()] });
     }
 
     /// Records a keyword without reporting it, for a client that would not enforce it anyway.
@@ -89,10 +91,23 @@ impl Report {
         found.map(|(_, value)| *value).collect()
     }
 
-    pub(super) fn finish(self, diagnostics: &mut Diagnostics) {
+    /// `request_parts` is only called if a restriction isn't enforced.
+    pub(super) fn finish(
+        self,
+        request_parts: impl FnOnce() -> HashSet<Identity>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let request_parts = LazyCell::new(request_parts);
         diagnostics.extend(self.single);
         diagnostics.count_losses(self.untyped.len(), self.unchecked.len());
-        for Group { diagnostic, places } in self.groups {
+        for Group { mut diagnostic, places } in self.groups {
+            // Only a restriction of requests protects a server.
+            diagnostic.error_for.take_if(|affected| {
+                *affected == ErrorFor::ServersUnlessAccepted
+                    && !places.iter().any(|place| request_parts.contains(place))
+            });
+
+            let places = places.len();
             let hidden = places.saturating_sub(SHOWN);
             let diagnostic = match hidden {
                 0 => diagnostic,

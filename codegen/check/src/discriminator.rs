@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{
-    Content, Contract, ErrorCase, ErrorKind, Presence, Shape, Status, Type, TypeId, Types,
+    Content, Contract, ErrorCase, Presence, Shape, Status, Type, TypeId, Types,
 };
 
 /// A note on how to get a variant for each code, if error bodies list codes that have none.
@@ -83,16 +83,14 @@ fn is_usual(name: &str) -> bool {
 }
 
 fn body(types: &Types, case: &ErrorCase) -> Option<TypeId> {
-    let ErrorKind::Codeless { media, .. } = &case.kind else { return None };
-    media.iter().find_map(|media| match &media.content {
+    case.kind.media().iter().find_map(|media| match &media.content {
         Content::Json(ty) => definition(types, ty),
         _ => None,
     })
 }
 
 fn definition(types: &Types, ty: &Type) -> Option<TypeId> {
-    let (Type::Named(id) | Type::Boxed(id)) = types.target(ty) else { return None };
-    Some(*id)
+    types.target(ty).definition_id()
 }
 
 /// A string that the `const` or `enum` of a property allows.

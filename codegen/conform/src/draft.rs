@@ -48,7 +48,7 @@ impl<'c> Layout<'c> {
     /// A layout for each media type that can be written, JSON first. Empty if there is none for a
     /// required body.
     pub(crate) fn all(operation: &'c Operation) -> Vec<Rc<Self>> {
-        let mut media: Vec<&Media> = operation.body.iter().flat_map(|body| &body.media).collect();
+        let mut media: Vec<&Media> = operation.request_media().iter().collect();
         media.sort_by_key(|media| !matches!(media.content, Content::Json(_)));
         let mut layouts: Vec<Self> =
             media.into_iter().filter_map(|media| Self::with_body(operation, media)).collect();

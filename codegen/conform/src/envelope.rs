@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use counterpart_model::{Additional, Object, Type};
+use counterpart_model::{Object, Type};
 use counterpart_values::json::step;
 use counterpart_values::union::actual_type;
 use serde_json::Value;
@@ -35,8 +35,8 @@ impl Misfit {
         let mut nested = Vec::new();
         for (name, value) in properties {
             // A nested object may be meant to have the same properties, like a node's `parent`.
-            let member = object.members.iter().find(|member| member.name.wire == *name);
-            let inner = member.map(|member| &member.ty).or(kept_values(object));
+            let member = object.member(name);
+            let inner = member.map(|member| &member.ty).or(object.additional.kept_values());
             let inner = inner.and_then(|ty| object_type(validator, ty, value));
             if inner.is_none() {
                 collect(&declared, value, vec![name.clone()], &mut nested);
@@ -46,7 +46,7 @@ impl Misfit {
         let best = nested.into_iter().min_by_key(|(count, path)| (Reverse(*count), path.len()));
         match best {
             Some((count, path)) if count > own => Some(Self::Envelope(path)),
-            _ => (own == 0 && kept_values(object).is_none()).then_some(Self::Unrelated),
+            _ => (own == 0 && object.additional.kept_values().is_none()).then_some(Self::Unrelated),
         }
     }
 
@@ -69,10 +69,6 @@ fn object_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> Op
 fn names(object: &Object) -> Vec<&str> {
     let members = object.members.iter().map(|member| member.name.wire.as_str());
     members.chain(object.pins.iter().map(|pin| pin.wire.as_str())).collect()
-}
-
-fn kept_values(object: &Object) -> Option<&Type> {
-    if let Additional::Kept { values, .. } = &object.additional { Some(values) } else { None }
 }
 
 fn count(declared: &[&str], value: &Value) -> usize {

@@ -281,8 +281,7 @@ fn returned_schema(operation: &Operation) -> Option<TypeId> {
         Type::Array(array) => &array.items,
         other => other,
     };
-    let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
-    Some(*id)
+    ty.definition_id()
 }
 
 /// A title without the names of its path parameters, which don't affect requests.

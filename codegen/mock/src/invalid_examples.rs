@@ -7,8 +7,8 @@ use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_formats::json_pointer::escape;
 use counterpart_model::{
-    Additional, Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle,
-    Shape, Type, Types,
+    Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type,
+    Types,
 };
 use counterpart_openapi::node_at;
 use counterpart_values::resources::percent_decoded;
@@ -217,14 +217,12 @@ fn part_type<'t>(types: &'t Types, ty: &'t Type, step: &str) -> Option<&'t Type>
         }
         (Type::Map(map), _) => Some(&map.values),
         (_, Some(Shape::Object(object))) => {
-            let member = object.members.iter().find(|member| member.name.wire == step);
+            let member = object.member(step);
             // Constants and properties that match a pattern are not additional.
-            let is_additional =
-                object.patterns.is_empty() && object.pins.iter().all(|pin| pin.wire != step);
-            member.map(|member| &member.ty).or(match &object.additional {
-                Additional::Kept { values, .. } if is_additional => Some(values),
-                _ => None,
-            })
+            let is_additional = object.patterns.is_empty() && object.pin(step).is_none();
+            member
+                .map(|member| &member.ty)
+                .or(object.additional.kept_values().filter(|_| is_additional))
         }
         _ => None,
     }

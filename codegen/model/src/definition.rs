@@ -53,6 +53,11 @@ impl Types {
         (0..).map(TypeId).zip(&self.definitions)
     }
 
+    /// All ids, in order. The definitions can be changed meanwhile.
+    pub fn ids(&self) -> impl Iterator<Item = TypeId> + use<> {
+        (0..).map(TypeId).take(self.len())
+    }
+
     pub fn len(&self) -> usize {
         self.definitions.len()
     }
@@ -136,6 +141,21 @@ impl Shape {
         }
     }
 
+    /// The types directly inside the shape.
+    pub fn parts(&self) -> Vec<&Type> {
+        match self {
+            Self::Object(object) => {
+                let members = object.members.iter().map(|member| &member.ty);
+                let patterned = object.patterns.iter().map(|members| &members.values);
+                members.chain(patterned).chain(object.additional.kept_values()).collect()
+            }
+            Self::Newtype(ty) | Self::Alias(ty) => vec![ty],
+            Self::Tagged(_) | Self::Untagged(_) | Self::Enum(_) => {
+                self.variants().iter().map(|variant| &variant.ty).collect()
+            }
+        }
+    }
+
     /// `None` unless the shape is an object.
     pub fn object(&self) -> Option<&Object> {
         if let Self::Object(object) = self { Some(object) } else { None }
@@ -163,6 +183,23 @@ pub struct Object {
     pub max_members: Option<u64>,
 }
 
+impl Object {
+    /// The member with this name in JSON.
+    pub fn member(&self, wire: &str) -> Option<&Member> {
+        self.members.iter().find(|member| member.name.wire == wire)
+    }
+
+    /// The pin with this name in JSON.
+    pub fn pin(&self, wire: &str) -> Option<&Pin> {
+        self.pins.iter().find(|pin| pin.wire == wire)
+    }
+
+    /// Returns true if a member or a pin has this name in JSON.
+    pub fn declares(&self, wire: &str) -> bool {
+        self.member(wire).is_some() || self.pin(wire).is_some()
+    }
+}
+
 /// The treatment of properties that an object does not name: `additionalProperties`.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Additional {
@@ -176,6 +213,13 @@ pub enum Additional {
         field: String,
         values: Type,
     },
+}
+
+impl Additional {
+    /// The type of the properties, if they are kept.
+    pub fn kept_values(&self) -> Option<&Type> {
+        if let Self::Kept { values, .. } = self { Some(values) } else { None }
+    }
 }
 
 /// An entry of `patternProperties`.

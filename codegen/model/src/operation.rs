@@ -105,6 +105,11 @@ pub struct Operation {
 }
 
 impl Operation {
+    /// The media types of the request's body. Empty if it has none.
+    pub fn request_media(&self) -> &[Media] {
+        if let Some(body) = &self.body { &body.media } else { &[] }
+    }
+
     /// Whether servers have the operation. Otherwise only clients do.
     #[must_use]
     pub fn is_served(&self) -> bool {
@@ -254,6 +259,11 @@ impl Content {
             && properties.all(|name| FIELDS.contains(&name))
     }
 
+    /// The type of the value, unless the content is a stream.
+    pub fn single_type(&self) -> Option<&Type> {
+        self.value_type().filter(|_| !matches!(self, Self::EventStream(_) | Self::JsonLines(_)))
+    }
+
     /// The type of the value, or of each value in a stream.
     pub fn value_type(&self) -> Option<&Type> {
         match self {
@@ -374,4 +384,11 @@ pub enum ErrorKind {
     },
     /// An error without a body.
     Bare { headers: Vec<HeaderField> },
+}
+
+impl ErrorKind {
+    /// The media types of an error without a code. Empty for any other.
+    pub fn media(&self) -> &[Media] {
+        if let Self::Codeless { media, .. } = self { media } else { &[] }
+    }
 }

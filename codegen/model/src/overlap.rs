@@ -132,11 +132,8 @@ impl<'t> Comparison<'t> {
                         Shape::Object(object) => {
                             found.push(Container::Struct(self.properties(*id, object)));
                         }
-                        Shape::Tagged(union) => {
-                            waiting.extend(union.variants.iter().map(|variant| &variant.ty));
-                        }
-                        Shape::Untagged(union) => {
-                            waiting.extend(union.variants.iter().map(|variant| &variant.ty));
+                        union @ (Shape::Tagged(_) | Shape::Untagged(_)) => {
+                            waiting.extend(union.parts());
                         }
                         Shape::Enum(_) | Shape::Newtype(_) | Shape::Alias(_) => {}
                     }
@@ -167,8 +164,8 @@ impl<'t> Comparison<'t> {
     fn values(&self, ty: &'t Type) -> Option<Vec<&'t Literal>> {
         // Two nullable enums have `null` in common.
         let null = matches!(ty, Type::Nullable(_)).then_some(&Literal::Null);
-        let (Type::Named(id) | Type::Boxed(id)) = self.types.behind(ty) else { return None };
-        let Shape::Enum(values) = &self.types.get(*id).shape else { return None };
+        let id = self.types.behind(ty).definition_id()?;
+        let Shape::Enum(values) = &self.types.get(id).shape else { return None };
         Some(values.variants.iter().map(|variant| &variant.value).chain(null).collect())
     }
 }

@@ -215,11 +215,8 @@ impl Types {
                 Type::Named(id) | Type::Boxed(id) => match &self.get(*id).shape {
                     _ if !visited.insert(*id) => {}
                     Shape::Alias(inner) | Shape::Newtype(inner) => waiting.push(inner),
-                    Shape::Tagged(union) => {
-                        waiting.extend(union.variants.iter().map(|variant| &variant.ty));
-                    }
-                    Shape::Untagged(union) => {
-                        waiting.extend(union.variants.iter().map(|variant| &variant.ty));
+                    union @ (Shape::Tagged(_) | Shape::Untagged(_)) => {
+                        waiting.extend(union.parts());
                     }
                     Shape::Object(_) | Shape::Enum(_) => found.push(ty),
                 },

@@ -35,6 +35,11 @@ pub enum Type {
 }
 
 impl Type {
+    /// The id of the definition that the type refers to directly.
+    pub fn definition_id(&self) -> Option<TypeId> {
+        if let Self::Named(id) | Self::Boxed(id) = self { Some(*id) } else { None }
+    }
+
     /// The type that the user chose for a string or a number.
     pub fn own(&self) -> Option<&OwnType> {
         match self {

@@ -39,8 +39,8 @@ pub fn variant_of<'s>(
 pub fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
     let types = validator.types();
     let inner = |ty: &&'t Type| {
-        let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
-        Some(types.behind(&variant_of(validator, &types.get(*id).shape, value)?.ty))
+        let shape = &types.definition_of(ty)?.shape;
+        Some(types.behind(&variant_of(validator, shape, value)?.ty))
     };
     std::iter::successors(Some(types.behind(ty)), inner).take(MAX_DEPTH).last().unwrap_or(ty)
 }

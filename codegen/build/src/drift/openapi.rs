@@ -6,7 +6,7 @@ use counterpart_check::lint::missing_statuses;
 use counterpart_check::verdict::{Change, NotCompared, Report, Side};
 use counterpart_diagnostic::{Diagnostics, LossKind, Span};
 use counterpart_emit::Sides;
-use counterpart_model::{Content, Contract, ErrorKind, MemberSource, Operation, Type};
+use counterpart_model::{Content, Contract, MemberSource, Operation, Type};
 
 use super::advice::{ERROR_PROPERTY_ADDED, NOT_COMPARED, SECRECY_CHANGED, STATUS_MISSING};
 use super::{Crate, Damaged, arguments, credentials, foreign_types, reassigned, respelled};
@@ -172,8 +172,7 @@ fn error_properties(contract: &Contract) -> HashSet<Span> {
     }
 
     for case in contract.operations.iter().flat_map(|operation| &operation.errors) {
-        let ErrorKind::Codeless { media, .. } = &case.kind else { continue };
-        for media in media {
+        for media in case.kind.media() {
             if let Content::Json(body @ Type::Named(_)) = &media.content {
                 let members = contract.types.members_of(body);
                 spans.extend(members.iter().map(|member| member.origin.span));

@@ -20,7 +20,7 @@ pub(super) struct ShownLine {
 impl ShownLine {
     /// Prepares a line so that the byte at `around` is visible.
     pub(super) fn new(line: &str, around: usize) -> Self {
-        let around = floor(line, around);
+        let around = line.floor_char_boundary(around);
         let (begin, end) = window(line, around);
         let mut shown = Self { text: String::new(), columns: Vec::new(), width: 0 };
         if begin > 0 {
@@ -53,12 +53,6 @@ impl ShownLine {
         let at = self.columns.partition_point(|(start, _)| *start < byte);
         self.columns.get(at).map_or(self.width, |(_, column)| *column)
     }
-}
-
-/// The closest character boundary before a byte.
-fn floor(line: &str, byte: usize) -> usize {
-    let byte = byte.min(line.len());
-    (0..=byte).rev().find(|at| line.is_char_boundary(*at)).unwrap_or(0)
 }
 
 /// The range of bytes to print.

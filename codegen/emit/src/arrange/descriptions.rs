@@ -1,6 +1,6 @@
 //! Descriptions for items that have none of their own, from their neighbors in the contract.
 
-use counterpart_model::{Contract, Docs, ErrorKind, Media, Shape, Type, TypeId, Types};
+use counterpart_model::{Contract, Docs, Media, Shape, Type, Types};
 
 /// Gives a property, parameter or body the description of the schema that it refers to, and tells
 /// of an inline schema where it is used.
@@ -24,8 +24,7 @@ pub(super) fn complete(contract: &mut Contract) {
 }
 
 fn inherit_in_objects(types: &mut Types) {
-    let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
-    for id in ids {
+    for id in types.ids() {
         let Shape::Object(mut object) = types.get(id).shape.clone() else { continue };
         for member in &mut object.members {
             inherit(&mut member.docs, &member.ty, types);
@@ -56,13 +55,9 @@ fn places(contract: &Contract) -> Vec<(Type, String)> {
             let values = media.iter().filter_map(|media| media.content.value_type());
             places.extend(values.map(|ty| (ty.clone(), format!("the `{name}` {place} body"))));
         };
-        add(operation.body.as_ref().map_or(&[], |body| &body.media), "request");
+        add(operation.request_media(), "request");
         operation.responses.iter().for_each(|response| add(&response.media, "response"));
-        for case in &operation.errors {
-            if let ErrorKind::Codeless { media, .. } = &case.kind {
-                add(media, "error");
-            }
-        }
+        operation.errors.iter().for_each(|case| add(case.kind.media(), "error"));
         for parameter in &operation.parameters {
             let place = format!("the `{}` parameter of `{name}`", parameter.name.wire);
             places.push((parameter.ty.clone(), place));

@@ -40,9 +40,8 @@ pub(super) fn split(contract: &mut Contract) -> bool {
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
     }
 
-    let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
     let mut has_unused = !requests.is_empty();
-    for id in ids {
+    for id in contract.types.ids() {
         let definition = contract.types.get_mut(id);
         if definition.direction == REQUEST {
             has_unused |= definition.hides_read_only();

@@ -39,8 +39,7 @@ pub(crate) enum Discriminator {
 /// struct has changed.
 pub(super) fn remove(contract: &mut Contract) -> bool {
     let removable = only_variants(contract);
-    let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
-    for id in ids {
+    for id in contract.types.ids() {
         adopt(&mut contract.types, id, &removable);
     }
     for (id, tag) in &removable {
@@ -68,12 +67,7 @@ fn adopt(types: &mut Types, union: TypeId, removable: &BTreeMap<TypeId, Option<S
     let Shape::Tagged(tagged) = &types.get(union).shape else { return };
     let removed_field = |variant: &UnionVariant| {
         let id = object_of(types, &variant.ty).filter(|id| removable.contains_key(id))?;
-        let Shape::Object(object) = &types.get(id).shape else { return None };
-        object
-            .members
-            .iter()
-            .find(|member| member.name.wire == tagged.tag)
-            .map(|member| member.presence.clone())
+        types.get(id).shape.object()?.member(&tagged.tag).map(|member| member.presence.clone())
     };
     let removed: Vec<Option<Presence>> = tagged.variants.iter().map(removed_field).collect();
     if let Shape::Tagged(tagged) = &mut types.get_mut(union).shape {
@@ -117,8 +111,7 @@ pub(crate) fn discriminator_of(
     variant: &UnionVariant,
 ) -> Option<Discriminator> {
     let id = object_of(types, &variant.ty).filter(|_| variant.carries_tag)?;
-    let Shape::Object(object) = &types.get(id).shape else { return None };
-    let member = object.members.iter().find(|member| member.name.wire == union.tag)?;
+    let member = types.get(id).shape.object()?.member(&union.tag)?;
     Some(if is_fixed(types, member, &variant.tags) {
         Discriminator::Fixed
     } else {
@@ -165,7 +158,6 @@ fn used_elsewhere(contract: &mut Contract) -> BTreeSet<TypeId> {
 
 /// The object that a type refers to, possibly through aliases.
 fn object_of(types: &Types, ty: &Type) -> Option<TypeId> {
-    let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
-    let id = types.original(*id);
+    let id = types.original(ty.definition_id()?);
     matches!(types.get(id).shape, Shape::Object(_)).then_some(id)
 }

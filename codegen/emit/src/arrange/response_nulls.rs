@@ -15,9 +15,7 @@ use counterpart_model::{
 pub(super) fn read_as_absent(contract: &mut Contract) {
     let mut excepted = below_conditions(contract);
     excepted.extend(closed_variants(&contract.types));
-    let ids: Vec<TypeId> =
-        contract.types.iter().map(|(id, _)| id).filter(|id| !excepted.contains(id)).collect();
-    for id in ids {
+    for id in contract.types.ids().filter(|id| !excepted.contains(id)) {
         let definition = contract.types.get_mut(id);
         if definition.direction == (Direction { request: false, response: true })
             && !definition.choices.is_shared
@@ -80,8 +78,8 @@ fn closed_variants(types: &Types) -> Vec<TypeId> {
         _ => &[],
     });
     let closed = variants.filter_map(|variant| {
-        let (Type::Named(id) | Type::Boxed(id)) = types.behind(&variant.ty) else { return None };
-        matches!(&types.get(*id).shape, Shape::Object(object) if object.additional == Additional::Closed).then_some(*id)
+        let id = types.behind(&variant.ty).definition_id()?;
+        (types.get(id).shape.object()?.additional == Additional::Closed).then_some(id)
     });
     closed.collect()
 }

@@ -13,8 +13,7 @@ use crate::print::free_name::with_suffix;
 
 /// Reads every open struct as if it had `additionalProperties: true`.
 pub(super) fn open_all(types: &mut Types) {
-    let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
-    for id in ids {
+    for id in types.ids() {
         let definition = types.get_mut(id);
         if let Shape::Object(object) = &mut definition.shape
             && object.additional == Additional::Ignored
@@ -35,7 +34,7 @@ pub(super) fn add_fields(types: &mut Types, scope: Undeclared) {
     let received = schemas(|one| one.direction.response);
 
     let field = |(id, definition): (TypeId, &Definition)| {
-        let Shape::Object(object) = &definition.shape else { return None };
+        let object = definition.shape.object()?;
         let schema = schema_of(definition);
         let is_needed = match scope {
             Undeclared::Dropped => false,

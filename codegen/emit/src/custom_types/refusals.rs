@@ -134,11 +134,8 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
     });
     let mut ids =
         operation.parameters.iter().filter(|one| [gate, aggregate].contains(&Some(&one.name.wire)));
-    let mut bodies = operation
-        .body
-        .iter()
-        .flat_map(|body| &body.media)
-        .filter_map(|media| value_of(&media.content));
+    let mut bodies =
+        operation.request_media().iter().filter_map(|media| media.content.single_type());
     let places = [
         ("the stream items", streams_own),
         ("the path ID that `x-counterpart` refers to", ids.any(|parameter| is_own(&parameter.ty))),
@@ -193,9 +190,7 @@ fn has_own_property(types: &Types, object: &Type, name: &Name) -> bool {
 }
 
 fn property<'t>(types: &'t Types, object: &Type, name: &Name) -> Option<&'t Type> {
-    let Shape::Object(object) = &types.get(aliases(types, object).last()?).shape else {
-        return None;
-    };
+    let object = types.get(aliases(types, object).last()?).shape.object()?;
     object.members.iter().find(|member| member.name == *name).map(|member| &member.ty)
 }
 
@@ -212,15 +207,5 @@ fn responses(operation: &Operation) -> impl Iterator<Item = &Type> {
         .responses
         .iter()
         .flat_map(|response| &response.media)
-        .filter_map(|media| value_of(&media.content))
-}
-
-fn value_of(content: &Content) -> Option<&Type> {
-    match content {
-        Content::Json(ty)
-        | Content::Text(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. } => Some(ty),
-        _ => None,
-    }
+        .filter_map(|media| media.content.single_type())
 }

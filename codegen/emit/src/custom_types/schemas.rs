@@ -19,8 +19,7 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, options: &Options) -> Cow
     }
     let mut contract = contract.clone();
     let types = &mut contract.types;
-    let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
-    for id in ids {
+    for id in types.ids() {
         types.get_mut(id).choices.derives.clone_from(&options.derives);
     }
     for (name, derives) in &options.schema_derives {

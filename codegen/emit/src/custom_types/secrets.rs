@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::{Additional, Contract, Definition, Shape, Type, Types};
+use counterpart_model::{Contract, Definition, Shape, Type, Types};
 
 use super::with_choices;
 use crate::options::Options;
@@ -38,7 +38,7 @@ pub(crate) fn shows_secret(types: &Types, ty: &Type) -> bool {
                 {
                     return true;
                 }
-                parts_of(&definition.shape)
+                definition.shape.parts()
             }
             _ => continue,
         };
@@ -72,21 +72,4 @@ pub fn secret_aliases(contract: &Contract, options: &Options) -> Diagnostics {
         diagnostics.push(warning);
     }
     diagnostics
-}
-
-fn parts_of(shape: &Shape) -> Vec<&Type> {
-    match shape {
-        Shape::Alias(inner) | Shape::Newtype(inner) => vec![inner],
-        Shape::Object(object) => {
-            let mut parts: Vec<&Type> = object.members.iter().map(|member| &member.ty).collect();
-            parts.extend(object.patterns.iter().map(|members| &members.values));
-            if let Additional::Kept { values, .. } = &object.additional {
-                parts.push(values);
-            }
-            parts
-        }
-        Shape::Tagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
-        Shape::Untagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
-        Shape::Enum(_) => Vec::new(),
-    }
 }

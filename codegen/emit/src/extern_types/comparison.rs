@@ -149,14 +149,10 @@ impl Step<'_> {
     }
 
     fn differing_property<'o>(&mut self, own: &'o Object, other: &'o Object) -> Option<&'o str> {
-        let find = |object: &'o Object, member: &Member| {
-            object.members.iter().find(|one| one.name.wire == member.name.wire)
-        };
-        let changed = own
-            .members
-            .iter()
-            .find(|member| !find(other, member).is_some_and(|other| self.members(member, other)));
-        let added = || other.members.iter().find(|member| find(own, member).is_none());
+        let changed = own.members.iter().find(|member| {
+            !other.member(&member.name.wire).is_some_and(|other| self.members(member, other))
+        });
+        let added = || other.members.iter().find(|member| own.member(&member.name.wire).is_none());
         changed.or_else(added).map(|member| member.name.wire.as_str())
     }
 

@@ -68,7 +68,7 @@ pub(crate) fn with_shared<'c>(contract: &'c Contract, options: &Options) -> Cow<
 }
 
 pub(super) fn share_all(contract: &Contract) -> Contract {
-    share(contract, contract.types.iter().map(|(id, _)| id).collect())
+    share(contract, contract.types.ids().collect())
 }
 
 /// Marks definitions and all that they contain. They serve both directions, because any contract

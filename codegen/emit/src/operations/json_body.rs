@@ -4,7 +4,7 @@
 //! It isn't a `From` implementation, which would conflict with one that a user has already written.
 
 use counterpart_model::{
-    Additional, Content, Media, Member, Object, Operation, Part, Presence, Shape, Type,
+    Additional, Content, Media, Member, Object, Operation, Part, Presence, Type,
 };
 
 use crate::context::scope::Scope;
@@ -40,7 +40,7 @@ fn conversion(media: &[Media], scope: &mut Scope<'_>) -> Option<(String, Vec<Str
     let json = media.iter().find_map(Media::json)?;
     let &Type::Named(id) = scope.resolved(json) else { return None };
     let definition = scope.contract.types.get(id);
-    let Shape::Object(object) = &definition.shape else { return None };
+    let object = definition.shape.object()?;
     // Another contract's struct may be `#[non_exhaustive]`, or box other fields.
     if definition.choices.import.as_ref().is_some_and(|import| import.is_borrowed) {
         return None;
@@ -66,7 +66,7 @@ fn conversion(media: &[Media], scope: &mut Scope<'_>) -> Option<(String, Vec<Str
 }
 
 fn fields(object: &Object, parts: &[Part], scope: &mut Scope<'_>) -> Option<String> {
-    let is_pinned = |part: &&Part| object.pins.iter().any(|pin| pin.wire == part.name.wire);
+    let is_pinned = |part: &&Part| object.pin(&part.name.wire).is_some();
     let count = parts.len() - parts.iter().filter(is_pinned).count();
     if count == 0 || count != object.members.len() {
         return None;

@@ -30,7 +30,7 @@ pub(super) fn declare_request(
         .map(|one| parameter::parameter(operation, one, scope))
         .collect();
     entries.extend(operation.body.as_ref().map(|body| self::body(operation, body, scope)));
-    let media = operation.body.iter().flat_map(|body| &body.media);
+    let media = operation.request_media().iter();
     let mut attributes = traits::derives("Clone", media);
     attributes.extend(scope.non_exhaustive());
     let order = |field: &str| place_in_request(operation, field);

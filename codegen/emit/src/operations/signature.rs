@@ -1,8 +1,7 @@
 //! The inputs and the output of an operation, as a caller sees them.
 
 use counterpart_model::{
-    Content, Operation, Parameter, ParameterStyle, Place, Presence, RequestBody, Response, Status,
-    Type,
+    Operation, Parameter, ParameterStyle, Place, Presence, RequestBody, Response, Status, Type,
 };
 
 use super::content::body_type;
@@ -152,13 +151,8 @@ fn body_kind(operation: &Operation, body: &RequestBody) -> InputKind {
     if operation.policy.defer_constraints {
         return InputKind::Unchecked;
     }
-    match body.media.first().map(|media| &media.content) {
-        Some(
-            Content::Json(ty)
-            | Content::Text(ty)
-            | Content::Form { ty, .. }
-            | Content::Xml { ty, .. },
-        ) if body.choice.is_none() && is_string(ty) => InputKind::Text,
+    match body.media.first().and_then(|media| media.content.single_type()) {
+        Some(ty) if body.choice.is_none() && is_string(ty) => InputKind::Text,
         _ => InputKind::Plain,
     }
 }

@@ -156,11 +156,10 @@ fn row_id_shape<'a>(rows: &Rows, page_type: TypeId, scope: &Scope<'a>) -> Option
 }
 
 fn definition_id(ty: &Type, scope: &Scope<'_>) -> Option<TypeId> {
-    let (Type::Named(id) | Type::Boxed(id)) = scope.resolved(ty) else { return None };
-    Some(*id)
+    scope.resolved(ty).definition_id()
 }
 
 fn find_member<'a>(id: TypeId, name: &Name, scope: &Scope<'a>) -> Option<&'a Member> {
-    let Shape::Object(object) = &scope.contract.types.get(id).shape else { return None };
+    let object = scope.contract.types.get(id).shape.object()?;
     object.members.iter().find(|member| member.name == *name)
 }

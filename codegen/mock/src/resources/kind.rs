@@ -293,7 +293,7 @@ fn declares_absence(operation: &Operation) -> bool {
 }
 
 fn part_names(operation: &Operation) -> impl Iterator<Item = String> {
-    let media = operation.body.iter().flat_map(|body| &body.media);
+    let media = operation.request_media().iter();
     let parts = media.flat_map(|media| match &media.content {
         Content::Multipart(parts) => parts.as_slice(),
         _ => &[],

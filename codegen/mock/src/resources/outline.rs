@@ -22,7 +22,7 @@ pub(crate) fn success_type(operation: &Operation) -> Option<&Type> {
 
 /// The type of the request body, if that is one value.
 pub(crate) fn request_type(operation: &Operation) -> Option<&Type> {
-    value_type(operation.body.iter().flat_map(|body| &body.media))
+    value_type(operation.request_media().iter())
 }
 
 /// The property that has the resource in an envelope, such as `data`.

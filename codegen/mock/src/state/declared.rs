@@ -3,7 +3,7 @@
 //! A stored resource has the properties of all requests and responses of its kind, and each
 //! response shows only its own.
 
-use counterpart_model::{Additional, Literal, Member, Object, OneWay, Shape, Type, UnionVariant};
+use counterpart_model::{Additional, Literal, Member, OneWay, Type, UnionVariant};
 use counterpart_values::union::tag_property;
 use counterpart_values::{Side, Validator};
 use serde_json::{Map, Value};
@@ -65,7 +65,7 @@ fn properties(
     let types = composer.types();
     let (variant, tag) = variant(composer.validator(), ty, value);
     let definition = types.definition_of(variant)?;
-    let Shape::Object(object) = &definition.shape else { return None };
+    let object = definition.shape.object()?;
     let mut kept: Vec<(String, Literal)> = Vec::new();
 
     for pin in object.pins.iter().filter(|pin| pin.required || given.contains_key(&pin.wire)) {
@@ -79,7 +79,7 @@ fn properties(
         }
     }
 
-    for (name, value) in given.iter().filter(|(name, _)| !declares(object, name)) {
+    for (name, value) in given.iter().filter(|(name, _)| !object.declares(name)) {
         // A value can match several variants of an `anyOf`.
         let sibling = types.properties_of(ty).find(|member| member.name.wire == *name);
         let own = match (&object.additional, sibling) {
@@ -104,11 +104,6 @@ fn belongs(composer: &Composer<'_, '_>, side: Side, member: &Member, value: &Val
         // A request may clear a property with `null` that responses then omit.
         Side::Response => !value.is_null() || is_valid(composer.validator(), &member.ty, value),
     }
-}
-
-fn declares(object: &Object, name: &str) -> bool {
-    object.members.iter().any(|member| member.name.wire == name)
-        || object.pins.iter().any(|pin| pin.wire == name)
 }
 
 /// The type behind aliases and unions that a value most likely means, and the name of the

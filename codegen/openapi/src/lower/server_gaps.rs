@@ -6,7 +6,7 @@ use super::media_type::{Family, essence, family};
 use super::overlay;
 use counterpart_diagnostic::Span;
 use counterpart_document::load::{Node, Workspace};
-use counterpart_model::{ErrorKind, Media, Operation, Origin};
+use counterpart_model::{Media, Operation, Origin};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The gaps in a generated server, and the changes that would declare its missing errors.
@@ -74,11 +74,8 @@ impl ServerGaps {
             }
         }
 
-        let successes = operation.responses.iter().map(|one| (&one.origin, &one.media));
-        let errors = operation.errors.iter().filter_map(|case| match &case.kind {
-            ErrorKind::Codeless { media, .. } => Some((&case.origin, media)),
-            _ => None,
-        });
+        let successes = operation.responses.iter().map(|one| (&one.origin, one.media.as_slice()));
+        let errors = operation.errors.iter().map(|case| (&case.origin, case.kind.media()));
         for (origin, media) in successes.chain(errors).filter(|(_, media)| !media.is_empty()) {
             for name in dropped(workspace, origin, media) {
                 *self.response_types.entry(name).or_default() += 1;

@@ -5,8 +5,8 @@ use std::iter;
 use counterpart_diagnostic::{Code, Diagnostic, codes};
 use counterpart_formats::media_type::is_token;
 use counterpart_model::{
-    Additional, Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In,
-    Presence, Shape, Type,
+    Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In, Presence, Shape,
+    Type,
 };
 use openapiv3::{
     HeaderStyle, ParameterData, ParameterSchemaOrContent, PathStyle, QueryStyle, ReferenceOr,
@@ -199,10 +199,7 @@ impl<'a> Schemas<'a> {
 
     fn is_flat(&self, object: &'a Object) -> bool {
         let members = object.members.iter().map(|member| &member.ty);
-        let others = match &object.additional {
-            Additional::Kept { values, .. } => Some(values),
-            Additional::Closed | Additional::Ignored => None,
-        };
+        let others = object.additional.kept_values();
         members.chain(others).all(|ty| self.scalar(not_null(ty)).is_some())
     }
 

@@ -71,11 +71,7 @@ pub(crate) fn to_status<E: MethodError>(error: E) -> Status {
 }
 
 fn truncated(text: &str, max_size: usize) -> String {
-    let mut end = text.len().min(max_size);
-    while !text.is_char_boundary(end) {
-        end -= 1;
-    }
-    text[..end].to_owned()
+    text[..text.floor_char_boundary(max_size)].to_owned()
 }
 
 /// Converts a received status into the error of a call.

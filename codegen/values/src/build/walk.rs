@@ -143,7 +143,7 @@ pub(crate) fn properties<'c, P: Policy<'c>>(
     }
     if let Some(values) = undeclared_type(object).filter(|_| members.len() < min) {
         let map = Map { values: values.clone(), keys: None, min_members: None, max_members: None };
-        add_entries(policy, &map, &mut members, min, &|name| declares(object, name), place);
+        add_entries(policy, &map, &mut members, min, &|name| object.declares(name), place);
     }
     Some(members)
 }
@@ -195,14 +195,9 @@ fn undeclared_hints<'c>(
     };
     hints
         .iter()
-        .filter(|(name, hint)| !declares(object, name) && policy.validator().allows(ty, hint))
+        .filter(|(name, hint)| !object.declares(name) && policy.validator().allows(ty, hint))
         .cloned()
         .collect()
-}
-
-fn declares(object: &Object, name: &str) -> bool {
-    object.members.iter().any(|member| member.name.wire == name)
-        || object.pins.iter().any(|pin| pin.wire == name)
 }
 
 /// The type of the properties that an object does not declare, if it allows any.

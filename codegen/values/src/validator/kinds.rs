@@ -7,7 +7,7 @@
 
 use std::mem::discriminant;
 
-use counterpart_model::{Additional, Member, Object, Type};
+use counterpart_model::{Member, Object, Type};
 use serde_json::Value;
 
 use super::Validator;
@@ -100,11 +100,10 @@ impl<'t> Search<'_, 't> {
     fn schema_of_other(&self, object: &'t Object, name: &str) -> Option<&'t Type> {
         let mut patterns = object.patterns.iter();
         let patterned = patterns.find(|one| self.validator.matches(&one.pattern, name).is_ok());
-        match (patterned, &object.additional) {
-            (Some(patterned), _) => Some(&patterned.values),
-            _ if object.pins.iter().any(|pin| pin.wire == name) => None,
-            (None, Additional::Kept { values, .. }) => Some(values),
-            (None, _) => None,
+        match patterned {
+            Some(patterned) => Some(&patterned.values),
+            None if object.pin(name).is_some() => None,
+            None => object.additional.kept_values(),
         }
     }
 

@@ -291,10 +291,10 @@ impl<'c> Validator<'c> {
         {
             self.ty(&patterned.values, value)?;
         }
-        if let Some(pin) = object.pins.iter().find(|pin| pin.wire == name) {
+        if let Some(pin) = object.pin(name) {
             return one_of([&pin.value], value);
         }
-        match (object.members.iter().find(|member| member.name.wire == name), &object.additional) {
+        match (object.member(name), &object.additional) {
             (Some(member), _) if self.is_forbidden(member) => Err(Fault::new(Rule::WriteOnly)),
             (Some(member), _) => self.ty(&member.ty, value),
             (None, Additional::Kept { values, .. }) if !self.is_patterned(object, name) => {
@@ -326,8 +326,7 @@ fn can_branch(definition: &Definition) -> bool {
 
 fn accepts_name(validator: &Validator<'_>, object: &Object, name: &str) -> bool {
     object.additional != Additional::Closed
-        || object.pins.iter().any(|pin| pin.wire == name)
-        || object.members.iter().any(|member| member.name.wire == name)
+        || object.declares(name)
         || validator.is_patterned(object, name)
 }
 

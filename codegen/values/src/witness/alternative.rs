@@ -184,14 +184,8 @@ impl Alternative {
 }
 
 fn property(object: &Object, name: &str) -> Option<Type> {
-    let member = object
-        .members
-        .iter()
-        .find(|member| member.name.wire == name)
-        .map(|member| member.ty.clone());
-    let pin = || {
-        object.pins.iter().find(|pin| pin.wire == name).map(|pin| Type::Literal(pin.value.clone()))
-    };
+    let member = object.member(name).map(|member| member.ty.clone());
+    let pin = || object.pin(name).map(|pin| Type::Literal(pin.value.clone()));
     let patterned = || {
         let matches = |pattern: &str| {
             crate::regular::compile(pattern).is_some_and(|pattern| pattern.is_match(name))

@@ -80,7 +80,7 @@ pub(super) fn pairs<'a>(
     let old_media = old.body.as_ref().map_or(&[][..], |body| &body.media);
     let [was_required, is_required] =
         [old, new].map(|side| side.body.as_ref().is_some_and(|body| body.required));
-    for media in new.body.iter().flat_map(|body| &body.media) {
+    for media in new.request_media() {
         let before = old_media
             .iter()
             .find(|before| before.media_type.eq_ignore_ascii_case(&media.media_type));

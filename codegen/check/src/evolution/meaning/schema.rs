@@ -23,7 +23,7 @@ impl<'c> Builder<'c, '_> {
         node.state(Topic::Nullable, self.is_nullable(ty));
         let ty = without_null(ty);
         self.remark_state(node, "in a `Box` in Rust", matches!(ty, Type::Boxed(_)));
-        let schema = if let Some(id) = reference(ty) {
+        let schema = if let Some(id) = ty.definition_id() {
             self.reference(id)
         } else {
             let mut schema = Node::default();
@@ -110,7 +110,7 @@ impl<'c> Builder<'c, '_> {
             node.state(Topic::Secret, *secret && self.is_for_verdicts());
             self.rules(&mut node, assertions);
             match shape {
-                Shape::Alias(ty) | Shape::Newtype(ty) => match reference(without_null(ty)) {
+                Shape::Alias(ty) | Shape::Newtype(ty) => match without_null(ty).definition_id() {
                     Some(next) => {
                         id = next;
                         continue;
@@ -400,17 +400,10 @@ fn without_null(ty: &Type) -> &Type {
     }
 }
 
-fn reference(ty: &Type) -> Option<TypeId> {
-    match ty {
-        Type::Named(id) | Type::Boxed(id) => Some(*id),
-        _ => None,
-    }
-}
-
 /// The definition that another one is a second name of.
 fn renamed(definition: &Definition) -> Option<TypeId> {
     match &definition.shape {
-        Shape::Alias(ty) | Shape::Newtype(ty) => reference(without_null(ty)),
+        Shape::Alias(ty) | Shape::Newtype(ty) => without_null(ty).definition_id(),
         _ => None,
     }
 }

@@ -68,7 +68,7 @@ impl Session<'_> {
         let former = self.former_operations(at).filter_map(|(contract, operation)| {
             let (input, value) = draft.present().find(|(input, _)| !input.is_parameter())?;
             let Carrier::Body(sent) = input.carrier else { return None };
-            let mut media = operation.body.iter().flat_map(|body| &body.media);
+            let mut media = operation.request_media().iter();
             let ty = media.find(|media| media.media_type == sent.media_type)?.json()?;
             let fault =
                 Validator::new(&contract.types, Side::Request).find_fault(ty, value).err()?;

@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 
 use counterpart_model::{Content, Contract, ErrorCase, ErrorKind, Operation};
 
+use super::error_enums::error_entry;
 use crate::context::features::{Condition, Features};
 use crate::context::scope::Scope;
 use crate::operations::has_coded_errors;
-use crate::operations::responses::Answer;
 use crate::print::Sheet;
 use crate::print::literal::joined;
 
@@ -183,25 +183,18 @@ fn has(operation: &Operation, case: &ErrorCase) -> bool {
 }
 
 fn multipart(kind: &ErrorKind) -> bool {
-    let ErrorKind::Codeless { media, .. } = kind else { return false };
-    media.iter().any(|media| matches!(media.content, Content::Multipart(_)))
+    kind.media().iter().any(|media| matches!(media.content, Content::Multipart(_)))
 }
 
 /// A variant with names for its content, which is both a pattern and an expression.
 fn variant_pattern(case: &ErrorCase, scope: &mut Scope<'_>) -> String {
-    let (headers, media, choice) = match &case.kind {
-        ErrorKind::Coded(_) => return format!("{}(problem)", case.rust),
-        ErrorKind::Codeless { headers, media, choice } => {
-            (headers.as_slice(), media.as_slice(), choice.as_ref())
-        }
-        ErrorKind::Bare { headers } => (headers.as_slice(), [].as_slice(), None),
-    };
-    let answer =
-        Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
-    let entry = answer.entry("", scope);
+    if matches!(case.kind, ErrorKind::Coded(_)) {
+        return format!("{}(problem)", case.rust);
+    }
+    let entry = error_entry("", case, scope);
     let fields: Vec<&str> =
         entry.inner.iter().filter_map(|field| field.left.split(':').next()).collect();
-    match (fields.is_empty(), media.is_empty()) {
+    match (fields.is_empty(), case.kind.media().is_empty()) {
         (true, true) => case.rust.clone(),
         (true, false) => format!("{}(body)", case.rust),
         (false, _) => format!("{} {{ {} }}", case.rust, fields.join(", ")),

@@ -1,7 +1,7 @@
 //! Errors of an operation.
 
 use counterpart_model::{
-    Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId,
+    ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId,
 };
 
 use super::problem_structs::status_and_code;
@@ -24,10 +24,7 @@ pub(crate) fn declare_errors(operation: &Operation, scope: &mut Scope<'_>) -> Ve
     let mut clauses: Vec<String> =
         bodies.map(|(rust, id)| format!("body {rust}({});", scope.named(id))).collect();
     clauses.extend(status_clause(operation, scope));
-    let media = operation.errors.iter().flat_map(|case| match &case.kind {
-        ErrorKind::Codeless { media, .. } => media.as_slice(),
-        ErrorKind::Coded(_) | ErrorKind::Bare { .. } => &[],
-    });
+    let media = operation.errors.iter().flat_map(|case| case.kind.media());
     let mut attributes = traits::derives("Clone, PartialEq", media);
     attributes.extend(scope.non_exhaustive());
     let docs = Paragraphs::sentence(format!("The documented errors for `{}`.", names.wire));
@@ -157,13 +154,7 @@ fn problem_body(case: &ErrorCase, scope: &Scope<'_>) -> Option<TypeId> {
     else {
         return None;
     };
-    let (Content::Json(ty)
-    | Content::Text(ty)
-    | Content::Xml { ty, .. }
-    | Content::Form { ty, .. }) = &media.content
-    else {
-        return None;
-    };
+    let ty = media.content.single_type()?;
     let Type::Named(id) = scope.resolved(ty) else { return None };
     (!matches!(scope.contract.types.get(*id).shape, Shape::Alias(_))).then_some(*id)
 }

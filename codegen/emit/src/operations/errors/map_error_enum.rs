@@ -39,10 +39,7 @@ pub(crate) fn declare_any_problem(name: &str, root: &str, scope: &mut Scope<'_>)
     let entries = cases.iter().map(|case| error_entry("", case, scope)).collect();
     let bodies = unique_bodies(&cases, scope).into_iter();
     let clauses = bodies.map(|(rust, id)| format!("body {rust}({});", scope.named(id))).collect();
-    let media = cases.iter().flat_map(|case| match &case.kind {
-        ErrorKind::Codeless { media, .. } => media.as_slice(),
-        ErrorKind::Coded(_) | ErrorKind::Bare { .. } => &[],
-    });
+    let media = cases.iter().flat_map(|case| case.kind.media());
     let mut attributes = traits::derives("Clone, PartialEq", media);
     attributes.push("#[non_exhaustive]".to_owned());
 

@@ -192,7 +192,7 @@ impl Trial<'_> {
             _ if operation.policy.pass_through.is_some() => {
                 "it is a pass-through operation".to_owned()
             }
-            _ if operation.body.iter().flat_map(|body| &body.media).any(may_be_stream) => {
+            _ if operation.request_media().iter().any(may_be_stream) => {
                 "its request body may be a stream, which cannot be resent for each page".to_owned()
             }
             Method::Get => return Ok(()),

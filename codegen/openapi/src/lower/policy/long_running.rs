@@ -87,8 +87,8 @@ pub(in super::super) fn finish<'a>(
 }
 
 fn values(lowering: &Lowering<'_>, ty: &Type) -> Option<Enum> {
-    let (Type::Named(id) | Type::Boxed(id)) = lowering.schemas.target(ty) else { return None };
-    match &lowering.schemas.get(*id).shape {
+    let id = lowering.schemas.target(ty).definition_id()?;
+    match &lowering.schemas.get(id).shape {
         Shape::Enum(values) => Some(values.clone()),
         _ => None,
     }

@@ -6,14 +6,11 @@ use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
-use counterpart_model::{Media, Member, Object, Operation, Shape, Status, Type, TypeId};
+use counterpart_model::{Media, Member, Object, Operation, Status, Type, TypeId};
 
 pub(super) fn object<'s>(schemas: &'s Schemas<'_>, ty: &Type) -> Option<(TypeId, &'s Object)> {
     match schemas.target(ty) {
-        Type::Named(id) | Type::Boxed(id) => match &schemas.get(*id).shape {
-            Shape::Object(object) => Some((*id, object)),
-            _ => None,
-        },
+        Type::Named(id) | Type::Boxed(id) => Some((*id, schemas.get(*id).shape.object()?)),
         Type::Nullable(inner) => object(schemas, inner),
         _ => None,
     }

@@ -181,11 +181,8 @@ fn body<'a>(lowering: &mut Lowering<'a>, variant: &Pinned<'a>, hint: &Hint) -> O
 
 /// Combines two objects. The second one restricts the first.
 fn joined(mut base: Object, over: Object) -> Object {
-    base.members.retain(|member| {
-        !over.members.iter().any(|other| other.name.wire == member.name.wire)
-            && !over.pins.iter().any(|pin| pin.wire == member.name.wire)
-    });
-    base.pins.retain(|pin| !over.pins.iter().any(|other| other.wire == pin.wire));
+    base.members.retain(|member| !over.declares(&member.name.wire));
+    base.pins.retain(|pin| over.pin(&pin.wire).is_none());
     base.members.extend(over.members);
     base.pins.extend(over.pins);
     if over.additional == Additional::Closed {

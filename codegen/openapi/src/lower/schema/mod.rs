@@ -226,9 +226,8 @@ impl<'a> Schemas<'a> {
         self.budget.begin_schema();
         let object = self.lower_object(schema, hint)?;
         self.settle();
-        self.roots.extend(
-            finish::children(&Shape::Object(object.0.clone())).map(|ty| (ty.clone(), direction)),
-        );
+        let shape = Shape::Object(object.0.clone());
+        self.roots.extend(shape.parts().into_iter().map(|ty| (ty.clone(), direction)));
         Some(object)
     }
 

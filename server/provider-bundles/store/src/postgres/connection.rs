@@ -12,7 +12,6 @@ use sqlx::postgres::{PgArguments, PgConnection, PgRow};
 use sqlx::query::Query;
 use sqlx::{AssertSqlSafe, Connection as _, Decode, Postgres, Row, SqlSafeStr, SqlStr, Type};
 use std::time::Duration;
-use uuid::Uuid;
 
 /// Each statement has one good plan, which follows an index. The planner would prefer a scan while
 /// a table is small, and the outbox and the unsealed rows can grow much faster than their
@@ -135,38 +134,10 @@ fn settings(options: &PostgresOptions, scope: &str) -> String {
 }
 
 impl Columns for PgRow {
-    fn integer(&self, column: usize) -> Result<i64, StoreError> {
-        get(self, column)
+    fn decoded<'r, T>(&'r self, column: usize) -> Result<T, StoreError>
+    where
+        T: Decode<'r, Postgres> + Type<Postgres>,
+    {
+        self.try_get(column).map_err(|error| classify::store_error(&error))
     }
-
-    fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError> {
-        get(self, column)
-    }
-
-    fn text(&self, column: usize) -> Result<&str, StoreError> {
-        get(self, column)
-    }
-
-    fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError> {
-        get(self, column)
-    }
-
-    fn bytes(&self, column: usize) -> Result<&[u8], StoreError> {
-        get(self, column)
-    }
-
-    fn id(&self, column: usize) -> Result<Uuid, StoreError> {
-        get(self, column)
-    }
-
-    fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError> {
-        get(self, column)
-    }
-}
-
-fn get<'r, T: Decode<'r, Postgres> + Type<Postgres>>(
-    row: &'r PgRow,
-    column: usize,
-) -> Result<T, StoreError> {
-    row.try_get(column).map_err(|error| classify::store_error(&error))
 }

@@ -3,6 +3,7 @@
 use super::arguments::Arg;
 use super::statement_error::StatementError;
 use crate::error::StoreError;
+use sqlx::{Decode, Postgres, Sqlite, Type};
 use std::future::Future;
 use uuid::Uuid;
 
@@ -45,17 +46,36 @@ pub(crate) trait Session: Send {
 
 /// The columns of a row, by position. The variants with `_if` accept NULL.
 pub(crate) trait Columns: Send {
-    fn integer(&self, column: usize) -> Result<i64, StoreError>;
+    /// A column of a type that both engines can read.
+    fn decoded<'r, T>(&'r self, column: usize) -> Result<T, StoreError>
+    where
+        T: Decode<'r, Postgres> + Type<Postgres> + Decode<'r, Sqlite> + Type<Sqlite>;
 
-    fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError>;
+    fn integer(&self, column: usize) -> Result<i64, StoreError> {
+        self.decoded(column)
+    }
 
-    fn text(&self, column: usize) -> Result<&str, StoreError>;
+    fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError> {
+        self.decoded(column)
+    }
 
-    fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError>;
+    fn text(&self, column: usize) -> Result<&str, StoreError> {
+        self.decoded(column)
+    }
 
-    fn bytes(&self, column: usize) -> Result<&[u8], StoreError>;
+    fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError> {
+        self.decoded(column)
+    }
 
-    fn id(&self, column: usize) -> Result<Uuid, StoreError>;
+    fn bytes(&self, column: usize) -> Result<&[u8], StoreError> {
+        self.decoded(column)
+    }
 
-    fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError>;
+    fn id(&self, column: usize) -> Result<Uuid, StoreError> {
+        self.decoded(column)
+    }
+
+    fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError> {
+        self.decoded(column)
+    }
 }

@@ -6,7 +6,6 @@ use crate::queries::{Arg, Columns, Dialects, Session, StatementError};
 use sqlx::query::Query;
 use sqlx::sqlite::{SqliteArguments, SqliteRow};
 use sqlx::{Decode, Row, Sqlite, SqliteConnection, Type};
-use uuid::Uuid;
 
 impl Session for SqliteConnection {
     type Row = SqliteRow;
@@ -47,38 +46,10 @@ fn query<'q>(sql: &'static str, args: &[Arg<'_>]) -> Query<'q, Sqlite, SqliteArg
 }
 
 impl Columns for SqliteRow {
-    fn integer(&self, column: usize) -> Result<i64, StoreError> {
-        get(self, column)
+    fn decoded<'r, T>(&'r self, column: usize) -> Result<T, StoreError>
+    where
+        T: Decode<'r, Sqlite> + Type<Sqlite>,
+    {
+        self.try_get(column).map_err(|error| classify::store_error(&error))
     }
-
-    fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError> {
-        get(self, column)
-    }
-
-    fn text(&self, column: usize) -> Result<&str, StoreError> {
-        get(self, column)
-    }
-
-    fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError> {
-        get(self, column)
-    }
-
-    fn bytes(&self, column: usize) -> Result<&[u8], StoreError> {
-        get(self, column)
-    }
-
-    fn id(&self, column: usize) -> Result<Uuid, StoreError> {
-        get(self, column)
-    }
-
-    fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError> {
-        get(self, column)
-    }
-}
-
-fn get<'r, T: Decode<'r, Sqlite> + Type<Sqlite>>(
-    row: &'r SqliteRow,
-    column: usize,
-) -> Result<T, StoreError> {
-    row.try_get(column).map_err(|error| classify::store_error(&error))
 }

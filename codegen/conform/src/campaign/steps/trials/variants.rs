@@ -339,11 +339,7 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
     let malformed = |description: &str, edits| Trial::malformed(base, description, edits);
     let mut undeclared =
         malformed("the body has an undeclared media type", labelled("application/x-undeclared"));
-    let takes_any = operation
-        .body
-        .iter()
-        .flat_map(|body| &body.media)
-        .any(|media| media.media_type.contains('*'));
+    let takes_any = operation.request_media().iter().any(|media| media.media_type.contains('*'));
     if !takes_any && operation.errors.iter().any(|error| error.status == Status::Exact(415)) {
         undeclared.expectation = REFUSED;
         undeclared.case = Case::undeclared_media_type();

@@ -147,10 +147,9 @@ pub(super) fn definitions(contract: &mut Contract, earlier: &Contract, pairs: &P
 }
 
 fn object(object: &mut Object, before: &Object) {
-    let find = |wire: &str| before.members.iter().find(|member| member.name.wire == wire);
     let mut entries = Vec::new();
     for member in &mut object.members {
-        let before = find(&member.name.wire).map(|before| before.name.rust.as_str());
+        let before = before.member(&member.name.wire).map(|before| before.name.rust.as_str());
         let claim = Claim::field(&member.name.wire);
         entries.push(Entry { name: &mut member.name.rust, earlier: before, claim });
     }

@@ -237,8 +237,7 @@ impl Walk<'_> {
         match (shape, before) {
             (Shape::Object(object), Shape::Object(before)) => {
                 for member in &object.members {
-                    let before =
-                        before.members.iter().find(|before| before.name.wire == member.name.wire);
+                    let before = before.member(&member.name.wire);
                     before.into_iter().for_each(|before| self.ty(&member.ty, &before.ty));
                 }
                 if let (Additional::Kept { values, .. }, Additional::Kept { values: before, .. }) =

@@ -22,8 +22,7 @@ fn refreshed(contract: &Contract, operation: &Operation) -> Policy {
     }
     if let Some(rows) = &mut policy.rows {
         let items = answers(contract, operation).find_map(|object| {
-            let member =
-                object.members.iter().find(|member| member.name.wire == rows.items.wire)?;
+            let member = object.member(&rows.items.wire)?;
             self::object(contract, items(contract, &member.ty)?)
         });
         answer(&mut rows.items);
@@ -51,8 +50,7 @@ fn parameter(name: &mut Name, operation: &Operation) {
 
 /// Copies the name of the field from the first object that has the property.
 fn follow<'c>(name: &mut Name, mut objects: impl Iterator<Item = &'c Object>) {
-    let found = objects
-        .find_map(|object| object.members.iter().find(|member| member.name.wire == name.wire));
+    let found = objects.find_map(|object| object.member(&name.wire));
     found.into_iter().for_each(|member| member.name.rust.clone_into(&mut name.rust));
 }
 

@@ -1,6 +1,6 @@
 //! Inserts `Box` into recursive types, and into types that contain large ones.
 
-use super::walk::{by_value, children, insert_boxes as insert, type_by_value};
+use super::walk::{by_value, insert_boxes as insert, type_by_value};
 use counterpart_model::graph::{circles, contained_first};
 use counterpart_model::{Shape, Type, TypeId, Types};
 
@@ -66,7 +66,7 @@ fn is_large(values: &[usize], id: TypeId) -> bool {
 /// largest variant.
 fn count_values(types: &Types, id: TypeId, values: &[usize]) -> usize {
     let shape = &types.get(id).shape;
-    let counts = children(shape).map(|ty| {
+    let counts = shape.parts().into_iter().map(|ty| {
         let mut inner = None;
         type_by_value(ty, &mut |id| {
             *inner.get_or_insert(0) += values_inside(types.original(id), values);

@@ -1,9 +1,9 @@
 //! Removes cycles and long chains of aliases.
 
 use super::super::Schemas;
-use super::walk::references;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_model::graph::{circles, contained_first};
+use counterpart_model::references::in_type;
 use counterpart_model::{Definition, Shape, Type, TypeId, Types};
 use std::collections::HashMap;
 
@@ -82,9 +82,9 @@ fn references_of_aliases(types: &Types) -> Vec<Vec<usize>> {
         .map(|(_, definition)| {
             let mut found = Vec::new();
             if let Shape::Alias(ty) = &definition.shape {
-                references(ty, &mut found);
+                in_type(&mut ty.clone(), &mut |id| found.push(id.0 as usize));
             }
-            found.into_iter().map(|id| id.0 as usize).collect()
+            found
         })
         .collect()
 }

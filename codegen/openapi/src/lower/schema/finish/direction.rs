@@ -1,17 +1,15 @@
 //! Determines which types are used in requests and responses, and applies `readOnly` and
 //! `writeOnly`.
 
-use super::walk::{children, named, references};
+use counterpart_model::references::{in_definition, in_type};
 use counterpart_model::{Direction, Member, OneWay, Presence, Shape, Type, TypeId, Types};
 use std::collections::BTreeSet;
 
 /// Marks all types that the types of requests and responses contain.
 pub(super) fn spread(types: &mut Types, roots: &[(Type, Direction)]) {
     let mut waiting: Vec<(TypeId, Direction)> = Vec::new();
-    let mut found = Vec::new();
     for (ty, direction) in roots {
-        references(ty, &mut found);
-        waiting.extend(found.drain(..).map(|id| (id, *direction)));
+        in_type(&mut ty.clone(), &mut |id| waiting.push((*id, *direction)));
     }
     while let Some((id, direction)) = waiting.pop() {
         let definition = types.get_mut(id);
@@ -24,17 +22,14 @@ pub(super) fn spread(types: &mut Types, roots: &[(Type, Direction)]) {
             continue;
         }
         definition.direction = both;
-        children(&definition.shape).for_each(|ty| references(ty, &mut found));
-        definition.assertions.iter().for_each(|assertion| named(assertion, &mut found));
-        waiting.extend(found.drain(..).map(|held| (held, both)));
+        in_definition(definition, &mut |held| waiting.push((*held, both)));
     }
 }
 
 /// Makes required properties optional if `readOnly` or `writeOnly` excludes them from a direction
 /// in which their type is used. [`OneWay`] still tells that they are required in the other one.
 pub(super) fn weaken(types: &mut Types) {
-    let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
-    for id in ids {
+    for id in types.ids() {
         let definition = types.get_mut(id);
         let Direction { request, response } = definition.direction;
         let Shape::Object(object) = &mut definition.shape else { continue };
@@ -92,10 +87,9 @@ fn variants(types: &Types, union: TypeId) -> BTreeSet<TypeId> {
     while let Some(id) = waiting.pop() {
         let shape = &types.get(id).shape;
         if found.insert(id) && !matches!(shape, Shape::Object(_)) {
-            waiting.extend(children(shape).filter_map(|ty| match types.behind(ty) {
-                Type::Named(id) | Type::Boxed(id) => Some(*id),
-                _ => None,
-            }));
+            waiting.extend(
+                shape.parts().into_iter().filter_map(|ty| types.behind(ty).definition_id()),
+            );
         }
     }
     found

@@ -1,8 +1,8 @@
 //! Finds infinitely recursive types.
 
 use super::super::Schemas;
-use super::walk::{children, references};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
+use counterpart_model::references::in_shape;
 use counterpart_model::{Definition, Presence, Shape, Type, TypeId, Types};
 
 pub(super) fn report(schemas: &mut Schemas<'_>) {
@@ -30,16 +30,14 @@ pub(super) fn report(schemas: &mut Schemas<'_>) {
 fn finite(types: &Types) -> Vec<bool> {
     let mut finite = vec![false; types.len()];
     let mut holders: Vec<Vec<TypeId>> = vec![Vec::new(); types.len()];
-    let mut held = Vec::new();
     for (id, definition) in types.iter() {
-        children(&definition.shape).for_each(|ty| references(ty, &mut held));
-        for found in held.drain(..) {
-            if let Some(holders) = holders.get_mut(found.0 as usize) {
+        in_shape(&mut definition.shape.clone(), &mut |held| {
+            if let Some(holders) = holders.get_mut(held.0 as usize) {
                 holders.push(id);
             }
-        }
+        });
     }
-    let mut waiting: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
+    let mut waiting: Vec<TypeId> = types.ids().collect();
     while let Some(id) = waiting.pop() {
         if !is_finite(&finite, id) && has_finite_value(&types.get(id).shape, &finite) {
             if let Some(known) = finite.get_mut(id.0 as usize) {
@@ -63,7 +61,7 @@ fn has_finite_value(shape: &Shape, finite: &[bool]) -> bool {
             .filter(|member| member.presence == Presence::Required)
             .all(|member| ends(&member.ty, finite)),
         Shape::Tagged(_) | Shape::Untagged(_) | Shape::Newtype(_) | Shape::Alias(_) => {
-            children(shape).any(|ty| ends(ty, finite))
+            shape.parts().into_iter().any(|ty| ends(ty, finite))
         }
         Shape::Enum(_) => true,
     }
@@ -85,7 +83,7 @@ fn endless_member(
     definition: &Definition,
     finite: &[bool],
 ) -> Option<counterpart_diagnostic::Span> {
-    let Shape::Object(object) = &definition.shape else { return None };
+    let object = definition.shape.object()?;
     let mut required = object.members.iter().filter(|member| member.presence == Presence::Required);
     required.find(|member| !ends(&member.ty, finite)).map(|member| member.origin.span)
 }

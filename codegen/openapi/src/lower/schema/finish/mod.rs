@@ -18,8 +18,6 @@ mod direction;
 mod finite;
 mod walk;
 
-pub(super) use walk::children;
-
 use super::Schemas;
 
 pub(super) fn finish(schemas: &mut Schemas<'_>) {

@@ -1,6 +1,5 @@
 //! Finds inline schemas with the same content. They become one type, with a name for each place.
 
-use crate::lower::schema::finish::children;
 use crate::lower::schema::reading::facts::Facts;
 use crate::lower::schema::{Hint, Schemas};
 use counterpart_model::references::{in_assertions, in_shape, in_type};
@@ -155,7 +154,7 @@ fn hash_of(content: &Content) -> u64 {
             values.variants.iter().for_each(|variant| text_of(&variant.value).hash(&mut hasher));
         }
         Shape::Tagged(_) | Shape::Untagged(_) | Shape::Newtype(_) | Shape::Alias(_) => {
-            children(&content.shape).for_each(|ty| text_of(ty).hash(&mut hasher));
+            content.shape.parts().into_iter().for_each(|ty| text_of(ty).hash(&mut hasher));
         }
     }
     content.assertions.len().hash(&mut hasher);

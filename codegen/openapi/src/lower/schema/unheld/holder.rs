@@ -1,6 +1,6 @@
 //! The types that can hold one value, without aliases and unions.
 
-use counterpart_model::{Additional, Member, Object, Origin, Shape, Type, TypeId, Types};
+use counterpart_model::{Member, Object, Origin, Shape, Type, TypeId, Types};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Default)]
@@ -51,10 +51,7 @@ impl<'t> Holders<'t> {
 
     /// The types of the properties that have no field.
     pub(super) fn further_values(&self) -> Vec<&'t Type> {
-        let kept = self.structs.iter().filter_map(|(object, _)| match &object.additional {
-            Additional::Kept { values, .. } => Some(values),
-            Additional::Closed | Additional::Ignored => None,
-        });
+        let kept = self.structs.iter().filter_map(|(object, _)| object.additional.kept_values());
         let mapped = self.others.iter().filter_map(|ty| match ty {
             Type::Map(map) => Some(&map.values),
             Type::Json => Some(*ty),

@@ -1,8 +1,9 @@
 //! Completes a generated `Cargo.toml`: the user's dependencies, the `[package]` table, and the
 //! changes that `cargo package` needs.
 //!
-//! `counterpart-emit` prints the defaults, such as `description`. This module overrides them with
-//! an SDK's values (`settings/sdk.rs`), and then with the user's keys (`settings/package.rs`).
+//! The stage that writes a crate's code (`emit`, `proto`, `crd` or `progenitor`) supplies its
+//! dependencies and defaults, such as `description`. This module overrides the defaults with an
+//! SDK's values (`settings/sdk.rs`), and then with the user's keys (`settings/package.rs`).
 
 mod dependencies;
 mod publishing_notes;

@@ -139,7 +139,8 @@ fn chosen_options(
     options.client = arguments.client.or(options.client);
     options.enums = arguments.enums.or(options.enums);
     options.tolerant |= arguments.tolerant;
-    options.accept.0.extend_from_slice(&arguments.accept);
+    let is_new = |code: &&String| !saved.accept.0.iter().any(|id| id.eq_ignore_ascii_case(code));
+    options.accept.0.extend(arguments.accept.iter().filter(is_new).cloned());
     // Both flags make one selection.
     if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
         (options.tag, options.operation) =

@@ -128,7 +128,9 @@ fn only_an_unenforced_restriction_of_requests_stops_a_server() {
   schemas:
     Name: { type: string, pattern: '(?<!a)b' }
     Pet: { properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
-    Cat: { allOf: [{ $ref: '#/components/schemas/Pet' }, { properties: { name: NAME } }] }";
+    Cat: { allOf: [{ $ref: '#/components/schemas/Pet' }, { properties: { name: NAME } }] }
+    Toy: { properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
+    Ball: { allOf: [{ $ref: '#/components/schemas/Toy' }, { required: [kind] }] }";
     let content = |schema: &str| format!("content: {{ application/json: {{ schema: {schema} }} }}");
     let body = |schema: &str| format!("requestBody: {{ {} }}, DONE", content(schema));
     for (operation, is_error) in [
@@ -137,15 +139,20 @@ fn only_an_unenforced_restriction_of_requests_stops_a_server() {
         ("parameters: [{ name: a, in: query, schema: NAME }], DONE".to_owned(), true),
         (body("{ properties: { responses: NAME } }"), true),
         (body("{ $ref: '#/components/schemas/Pet' }"), true),
+        (body("{ $ref: '#/components/schemas/Toy' }"), false),
+        (body("{ $ref: 'common.yaml#/components/schemas/Pet' }"), true),
     ] {
         let document =
             format!("openapi: 3.1.0\npaths: {{ /jars: {{ put: {{ {operation} }} }} }}\n{schemas}");
-        let root =
-            project("requests", &document.replace("NAME", "{ $ref: '#/components/schemas/Name' }"));
+        let complete = |text: &str| text.replace("NAME", "{ $ref: '#/components/schemas/Name' }");
+        let root = project("requests", &complete(&document));
+        write_if_changed(&root.join("common.yaml"), &complete(schemas));
         assert!(run(&root, SERVER, i32::from(is_error)).contains("[CP1111]"), "{operation}");
 
         run(&root, &format!("{SERVER}-accepted --accept CP1111"), 0);
         run(&root, "generate --output server-accepted --check", 0);
+        let repeated = run(&root, &format!("{SERVER}-accepted --accept CP1111"), 0);
+        assert!(!repeated.contains("this run only"), "{repeated}");
     }
 }
 

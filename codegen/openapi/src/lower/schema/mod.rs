@@ -320,8 +320,8 @@ impl<'a> Schemas<'a> {
             }
         }
         self.names.assign(&mut self.types, |node| self.reader.pointer(node));
-        let (root, resolver) = (self.reader.root, self.reader.resolver);
-        self.reader.report.finish(|| request_parts::request_parts(root, resolver), diagnostics);
+        let report = std::mem::take(&mut self.reader.report);
+        report.finish(|| self.reader.request_parts(), diagnostics);
         FinishedSchemas { types: self.types, unenforced, families: self.reader.families }
     }
 }

@@ -39,6 +39,8 @@ pub(crate) struct SchemaReader<'a> {
     /// The discriminators in inline `allOf` parts. Only a union of their children can use them.
     pub(crate) part_discriminators: Vec<Node<'a>>,
     pub(crate) used_discriminators: HashSet<Node<'a>>,
+    /// The schemas that each parent's discriminator selects. No `$ref` needs to lead to them.
+    pub(crate) selected_children: HashMap<Node<'a>, HashSet<Node<'a>>>,
     pub(crate) unmapped: Vec<Unmapped<'a>>,
     /// The opposite of [`Options::has_no_client`](crate::Options::has_no_client).
     pub(crate) has_client: bool,
@@ -118,6 +120,7 @@ impl<'a> SchemaReader<'a> {
             families: Vec::new(),
             part_discriminators: Vec::new(),
             used_discriminators: HashSet::new(),
+            selected_children: HashMap::new(),
             unmapped: Vec::new(),
             has_client: !options.has_no_client,
             is_client_only: options.is_client_only(),

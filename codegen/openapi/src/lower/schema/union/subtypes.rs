@@ -208,6 +208,9 @@ impl<'a> SchemaReader<'a> {
         if is_swagger && !has_mapping && !subtypes.is_empty() {
             subtypes.extend(self.name(node).map(|name| (node, vec![name.to_owned()])));
         }
+
+        let selected = self.selected_children.entry(discriminator).or_default();
+        selected.extend(subtypes.iter().map(|(subtype, _)| *subtype));
         subtypes
     }
 }

@@ -42,25 +42,32 @@ fn a_method_is_only_a_read_if_all_of_its_routes_are() {
 }
 
 #[test]
-fn the_query_parameters_of_densely_linked_messages_are_limited() {
-    let fields = |depth: usize| -> Vec<String> {
-        (2..32).map(|number| format!("M{depth} f{number} = {number};")).collect()
-    };
-    let message = |depth: usize| {
-        format!("message M{depth} {{ string id = 1; {} }}", fields(depth + 1).concat())
-    };
-    let proto = format!(
-        "syntax = 'proto3'; import 'google/api/annotations.proto';
-        service Maze {{ rpc Find(M0) returns (M3) {{ option (google.api.http).get = '/find'; }} }}
-        message M3 {{ string id = 1; }} {}",
-        [0, 1, 2].map(message).concat()
-    );
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-maze");
-    std::fs::create_dir_all(&folder).unwrap();
-    std::fs::write(folder.join("maze.proto"), proto).unwrap();
-    let imports = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/toolkit/protos");
-    let build = Build::new(folder.join("maze.proto")).include(&folder).include(&imports);
+fn the_deepest_query_parameters_are_only_omitted_if_there_are_too_many() {
+    // Each message has 30 message fields. Either all or one of them lead to the next level.
+    for (linked, expected) in [(30, 1 + 30), (1, 1 + 30 + 30 + 30)] {
+        let message = |depth: usize| {
+            let field = |index: usize| {
+                let target = if index < linked { depth + 1 } else { 3 };
+                format!("M{target} f{index} = {};", index + 2)
+            };
+            let fields: String = (0..30).map(field).collect();
+            format!("message M{depth} {{ string id = 1; {fields} }}")
+        };
+        let proto = format!(
+            "syntax = 'proto3'; import 'google/api/annotations.proto';
+            service Maze {{
+                rpc Find(M0) returns (M3) {{ option (google.api.http).get = '/find'; }}
+            }}
+            message M3 {{ string id = 1; }} {}",
+            [0, 1, 2].map(message).concat()
+        );
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-maze");
+        std::fs::create_dir_all(&folder).unwrap();
+        std::fs::write(folder.join("maze.proto"), proto).unwrap();
+        let imports = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/toolkit/protos");
+        let build = Build::new(folder.join("maze.proto")).include(&folder).include(&imports);
 
-    let text = build.rest_document().unwrap();
-    assert_eq!(text.matches(r#""in": "query""#).count(), 1 + 30 + 30 * 30);
+        let text = build.rest_document().unwrap();
+        assert_eq!(text.matches(r#""in": "query""#).count(), expected, "{linked}");
+    }
 }

@@ -11,16 +11,16 @@ use crate::lower::value_kind;
 /// Each level can multiply the number of parameters.
 const MAX_DEPTH: usize = 4;
 
-/// The limit for [`Level::branching`], which keeps densely linked messages from having millions of
-/// parameters.
-const MAX_BRANCHING: usize = 10_000;
+/// The limit for the fields of all levels together, which keeps densely linked messages from having
+/// millions of parameters. The request's own fields are always listed.
+const MAX_FIELDS: usize = 10_000;
 
 /// A message within a request.
 struct Level<'p> {
     /// This message, and those around it.
     messages: Vec<MessageDescriptor>,
-    /// The product of the numbers of message fields in `messages`.
-    branching: usize,
+    /// The most `messages` that a level can have.
+    max_depth: usize,
     /// Empty, or `author.`.
     prefix: String,
     usage: Use,
@@ -36,30 +36,75 @@ pub(super) fn parameters(
     omitted: Vec<&[FieldDescriptor]>,
     schemas: &mut Schemas<'_>,
 ) -> Vec<Value> {
-    let level = Level {
+    let mut level = Level {
         messages: vec![request.clone()],
-        branching: message_fields(request),
+        max_depth: MAX_DEPTH,
         prefix: String::new(),
         usage,
         is_required: true,
         omitted,
     };
+    while level.max_depth > 1 && level.spare_fields(request, MAX_FIELDS, schemas).is_none() {
+        level.max_depth -= 1;
+    }
     level.of_message(request, schemas)
 }
 
-/// Returns the field's message, if that message's fields are parameters of their own.
-fn nested_message(field: &FieldDescriptor) -> Option<MessageDescriptor> {
-    let inner = field.kind().as_message()?.clone();
-    let is_single = !field.is_list() && !field.is_map();
-    (is_single && !has_text_form(&inner) && inner.package_name() != "google.protobuf")
-        .then_some(inner)
-}
-
-fn message_fields(message: &MessageDescriptor) -> usize {
-    message.fields().filter(|field| nested_message(field).is_some()).count()
-}
-
 impl Level<'_> {
+    /// Subtracts the fields of this level and those below it from `limit`. Returns `None` as soon
+    /// as there are more.
+    fn spare_fields(
+        &self,
+        message: &MessageDescriptor,
+        limit: usize,
+        schemas: &Schemas<'_>,
+    ) -> Option<usize> {
+        let limit = limit.checked_sub(message.fields().len())?;
+        let mut sent = message.fields().filter(|field| self.is_sent(field, schemas));
+        sent.try_fold(limit, |limit, field| match self.below(&field, schemas) {
+            Some((level, inner)) => level.spare_fields(&inner, limit, schemas),
+            None => Some(limit),
+        })
+    }
+
+    fn is_sent(&self, field: &FieldDescriptor, schemas: &Schemas<'_>) -> bool {
+        let is_omitted = self.omitted.contains(&std::slice::from_ref(field));
+        !is_omitted && !schemas.is_never_sent(field, self.usage)
+    }
+
+    fn requires(&self, field: &FieldDescriptor, schemas: &Schemas<'_>) -> bool {
+        self.is_required && schemas.is_required(field, self.usage)
+    }
+
+    /// Returns the level of a field's message, if that message's fields are parameters.
+    fn below(
+        &self,
+        field: &FieldDescriptor,
+        schemas: &Schemas<'_>,
+    ) -> Option<(Self, MessageDescriptor)> {
+        let inner = field.kind().as_message()?.clone();
+        let is_too_deep = self.messages.len() == self.max_depth || self.messages.contains(&inner);
+        if is_too_deep
+            || field.is_list()
+            || field.is_map()
+            || has_text_form(&inner)
+            || inner.package_name() == "google.protobuf"
+        {
+            return None;
+        }
+
+        let omitted = paths_below(&self.omitted, field);
+        let level = Level {
+            messages: self.messages.iter().chain([&inner]).cloned().collect(),
+            max_depth: self.max_depth,
+            prefix: format!("{}{}.", self.prefix, field.json_name()),
+            usage: schemas.inner_use(field, self.usage),
+            is_required: self.requires(field, schemas) || !omitted.is_empty(),
+            omitted,
+        };
+        Some((level, inner))
+    }
+
     fn of_message(&self, message: &MessageDescriptor, schemas: &mut Schemas<'_>) -> Vec<Value> {
         let mut parameters = Vec::new();
         for field in message.fields().filter(|field| field.containing_oneof().is_none()) {
@@ -102,32 +147,18 @@ impl Level<'_> {
     }
 
     fn of_field(&self, field: &FieldDescriptor, schemas: &mut Schemas<'_>) -> Vec<Value> {
-        let omitted = paths_below(&self.omitted, field);
-        let name = format!("{}{}", self.prefix, field.json_name());
-        let is_required = self.is_required && schemas.is_required(field, self.usage);
-        let is_omitted = omitted.iter().any(|path| path.is_empty());
-        if is_omitted || schemas.is_never_sent(field, self.usage) {
+        if !self.is_sent(field, schemas) {
+            return Vec::new();
+        }
+        if let Some((level, inner)) = self.below(field, schemas) {
+            return level.of_message(&inner, schemas);
+        }
+        if value_kind(field).as_message().is_some_and(|inner| !has_text_form(inner)) {
             return Vec::new();
         }
 
-        let value_kind = value_kind(field);
-        if let Some(inner) = value_kind.as_message().filter(|inner| !has_text_form(inner)) {
-            let is_too_deep = self.messages.len() == MAX_DEPTH
-                || self.branching > MAX_BRANCHING
-                || self.messages.contains(inner);
-            if is_too_deep || nested_message(field).is_none() {
-                return Vec::new();
-            }
-            let level = Level {
-                messages: self.messages.iter().chain([inner]).cloned().collect(),
-                branching: self.branching.saturating_mul(message_fields(inner)),
-                prefix: format!("{name}."),
-                usage: schemas.inner_use(field, self.usage),
-                is_required: is_required || !omitted.is_empty(),
-                omitted,
-            };
-            return level.of_message(inner, schemas);
-        }
+        let name = format!("{}{}", self.prefix, field.json_name());
+        let is_required = self.requires(field, schemas);
         let mut parameter = json!({ "name": name, "in": "query", "schema": schemas.field(field, self.usage, Syntax::Text) });
         if is_required {
             parameter["required"] = true.into();

@@ -62,12 +62,13 @@
 // `counterpart generate` starts in the CLI's `generate.rs`, and gets its `Build` from `target.rs`.
 //
 // 1. `read/` loads the files and lowers them to a model, with one file per language. Then
-//    `versions/history.rs` reads the published versions in the same way, and compares them with it.
+//    `versions/history.rs` reads the published versions in the same way, keeps their Rust names,
+//    and compares them with it.
 // 2. `generate/` lints the model, calls its emitter, and completes `Cargo.toml`. `product.rs` hands
 //    the result to the caller.
 // 3. `write/` puts the files on disk. `build_script.rs` calls it for modules in `OUT_DIR`, and
-//    `workspace.rs` or the CLI for crates. Just before that, `drift/` lists what has changed since
-//    the previous run. `runtime_pin/` has already checked the crate's runtime, before step 1.
+//    `workspace.rs` or the CLI for crates. For crates only, `runtime_pin/` checks the runtime
+//    before step 1, and `drift/` lists the changes since the previous run before this step.
 //
 // The other commands share the first step, after the CLI's `source/` has found their files.
 // `versions/diff.rs` reads two versions for `diff`, `document/` reads one for `mock` and `conform`,

@@ -36,7 +36,7 @@
 // - `expand/` writes the `openapi.json` of a generated crate: one file, without our extension's
 //   short forms.
 // - `remainder/` records what the contract leaves out, so that `diff` notices changes there too.
-// - `files/` has the rules for contracts that are split into several files.
+// - `files/` has the rules for split contracts, such as merging an entry with the schema it names.
 // - `identifiers.rs` exposes the naming rules to the readers of other languages.
 
 mod expand;

@@ -1,7 +1,7 @@
 //! Writes generated files, and compares them with the files on disk.
 
-// `generated_files.rs` decides which files may be replaced or deleted. The generate step calls
-// `reserved_names.rs` to rename the files that Windows can't store.
+// This file rewrites stale files and deletes obsolete ones, if `generated_files.rs` recognizes them
+// as generated. The generate step calls `reserved_names.rs` to rename files that Windows refuses.
 pub(crate) mod generated_files;
 pub(crate) mod reserved_names;
 

@@ -53,8 +53,8 @@
 // published version, and `server_gaps.rs` lists what a generated server can't send or accept.
 //
 // A diagnostic's message is in the file that detects the problem, or in `schema/messages.rs`. Its
-// code and explanation are in `counterpart-diagnostic`. Loading files, applying overlays and
-// converting Swagger 2.0 all happen earlier, in `counterpart-document`.
+// code and explanation are in `counterpart-diagnostic`. Before lowering, `counterpart-document`
+// applies overlays to the root, loads the files it refers to, and converts Swagger 2.0.
 
 mod body;
 mod conjuncts;

@@ -35,6 +35,12 @@ jobs:
             ~/.cache/counterpart
             ~/.cargo/registry
           key: ${{ runner.os }}-${{ hashFiles('counterpart/.ci/programs', 'counterpart/Cargo.lock') }}
+      - uses: actions/setup-go@v6
+        with: { go-version: "1.27", cache: false }
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
+      - uses: actions/setup-python@v6
+        with: { python-version-file: counterpart/.python-version }
       - uses: mamba-org/setup-micromamba@v3
       # Some tests mount a small disk or an image's folders in a user namespace, which Ubuntu restricts.
       - run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0

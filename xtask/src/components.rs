@@ -142,13 +142,13 @@ pub(crate) const ALL: &[Component] = &[
         name: "Go",
         variable: "COUNTERPART_GO",
         program: Some("go"),
-        needs: "Go 1.26 or newer",
+        needs: "Go 1.27 or newer",
     },
     Component {
         name: "Python",
         variable: "COUNTERPART_PYTHON",
         program: Some("python3"),
-        needs: "Python 3.9 or newer",
+        needs: "Python 3.15 or newer",
     },
     Component {
         name: "curl",
@@ -178,8 +178,8 @@ pub(crate) const ALL: &[Component] = &[
         name: "FastAPI",
         variable: "COUNTERPART_FASTAPI",
         program: None,
-        needs: "a Python interpreter with `pip install fastapi==0.168.4 uvicorn==0.58.0 \
-                python-multipart==0.0.32`",
+        needs: "a Python interpreter with `pip install fastapi==0.171.0 uvicorn==0.59.1 \
+                python-multipart==0.0.38`",
     },
     Component {
         name: "SpiceDB",
@@ -311,7 +311,7 @@ pub(crate) const PEERS: &[Component] = &[
         name: "Prism",
         variable: "COUNTERPART_PRISM",
         program: Some("prism"),
-        needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 24",
+        needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 26",
     },
     Component {
         name: "json-server",

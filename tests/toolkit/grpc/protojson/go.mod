@@ -1,5 +1,5 @@
 module counterpart/protojson
 
-go 1.26.0
+go 1.27.0
 
 require google.golang.org/protobuf v1.36.12

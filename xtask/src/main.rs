@@ -77,8 +77,8 @@ enum Command {
     /// forgets to enable.
     #[cfg(unix)]
     CheckReadme,
-    /// Check that the README's program compiles with the oldest Rust, and for Windows and macOS if
-    /// `COUNTERPART_RUST_CROSS` is set.
+    /// Check that the README's program compiles from a Windows checkout, also for Windows and macOS
+    /// if their targets are installed.
     #[cfg(unix)]
     CheckPlatforms(platforms::Arguments),
     /// Measure generated code against handwritten code, and how long generating and compiling take.

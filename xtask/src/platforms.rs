@@ -1,5 +1,4 @@
-//! `cargo xtask check-platforms`: compiles for Windows, for macOS and with the oldest supported
-//! Rust, on Linux.
+//! `cargo xtask check-platforms`: compiles for Linux, Windows and macOS, on Linux.
 //!
 //! Nothing is linked or run. The sources come from a checkout as git makes it on Windows, without
 //! symbolic links and with `core.autocrlf`.
@@ -7,15 +6,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use serde_json::Value;
-
 use crate::demo::{self, Project};
 use crate::workspace::{self, Outcome, git, target};
-
-/// The variable with the folder of a Rust that has the standard libraries of [`TARGETS`].
-const CROSS_RUST: &str = "COUNTERPART_RUST_CROSS";
-/// The variable with the folder of the Rust that the manifest of the runtime names.
-const OLDEST_RUST: &str = "COUNTERPART_RUST_OLDEST";
 
 const WINDOWS: &str = "x86_64-pc-windows-msvc";
 const TARGETS: [&str; 2] = [WINDOWS, "aarch64-apple-darwin"];
@@ -45,54 +37,53 @@ pub(crate) struct Arguments {
 
 /// `cargo xtask check-platforms`
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
-    let has_cross = arguments.all || std::env::var_os(CROSS_RUST).is_some();
-    let cross = has_cross.then(|| toolchain(CROSS_RUST)).transpose()?;
-    let oldest = toolchain(OLDEST_RUST)?;
+    if arguments.all {
+        require_targets()?;
+    }
     let folder = target().join("platforms");
     let checkout = checkout_as_on_windows(&folder)?;
     let program = readme_program(&folder, &checkout)?;
     // Cargo reads this package only if it finds the library, which is in another folder.
     workspace::packages_in(&checkout.join("codegen/runtime-kube/any-version"))?;
 
-    println!("the README's program, with the oldest Rust");
-    downgrade_for(&oldest, &program)?;
     let host = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
-    workspace::run(cargo(&oldest, "check", &program).args(without_c_libraries(&host)?))?;
+    println!("the README's program, for {host}");
+    workspace::run(check(&program).args(without_c_libraries(&host)?))?;
 
-    let Some(cross) = cross else {
-        println!("Windows and macOS are skipped, since {CROSS_RUST} is not set");
+    if let Err(reason) = require_targets() {
+        println!("Windows and macOS are skipped: {reason}");
         return Ok(());
-    };
+    }
     for platform in TARGETS {
         println!("the README's program, for {platform}");
-        let mut readme = cargo(&cross, "check", &program);
+        let mut readme = check(&program);
         workspace::run(readme.args(["--target", platform]).args(without_c_libraries(platform)?))?;
 
         if arguments.all {
             println!("the toolkit, for {platform}");
-            let mut toolkit = cargo(&cross, "check", &checkout);
+            let mut toolkit = check(&checkout);
             toolkit.args(["--locked", "--target", platform]).args(without_c_libraries(platform)?);
             workspace::run(toolkit.args(PACKAGES.iter().flat_map(|name| ["--package", name])))?;
         }
     }
     if arguments.all {
         println!("the default members' tests, for {WINDOWS}");
-        let mut tests = cargo(&cross, "check", &checkout);
+        let mut tests = check(&checkout);
         workspace::run(tests.args(["--locked", "--all-targets", "--target", WINDOWS]))?;
     }
     Ok(())
 }
 
-pub(crate) fn require_toolchains() -> Outcome {
-    toolchain(CROSS_RUST)?;
-    toolchain(OLDEST_RUST).map(drop)
-}
-
-fn toolchain(variable: &str) -> Outcome<PathBuf> {
-    let folder = std::env::var_os(variable).and_then(|path| std::path::absolute(path).ok());
-    folder.filter(|folder| folder.join("bin/cargo").exists()).ok_or_else(|| {
-        format!("set {variable} to the folder of a Rust; docs/reference/platforms.md says which")
-    })
+/// Fails unless the toolchain has the standard libraries of [`TARGETS`].
+pub(crate) fn require_targets() -> Outcome {
+    for platform in TARGETS {
+        let arguments = ["--print", "target-libdir", "--target", platform];
+        let libraries = workspace::output(Command::new("rustc").args(arguments))?;
+        if !Path::new(libraries.trim_end()).exists() {
+            return Err(format!("run `rustup target add {}`", TARGETS.join(" ")));
+        }
+    }
+    Ok(())
 }
 
 /// Writes the files of git's index, so a change counts once it is staged.
@@ -137,27 +128,9 @@ fn readme_program(folder: &Path, checkout: &Path) -> Outcome<PathBuf> {
     Ok(project.folder)
 }
 
-/// Resolves the dependencies again that need a newer Rust. The others keep their locked version, so
-/// that their next release cannot fail the check.
-fn downgrade_for(toolchain: &Path, project: &Path) -> Outcome {
-    let minor = |package: &Value| -> Option<u32> {
-        package["rust_version"].as_str()?.split('.').nth(1)?.parse().ok()
-    };
-    let packages = workspace::listed_packages(&mut cargo(toolchain, "metadata", project))?;
-    let oldest = packages.iter().find(|package| package["name"] == "counterpart").and_then(minor);
-
-    let too_new = packages.iter().filter(|package| minor(package) > oldest);
-    let ids: Vec<&str> = too_new.filter_map(|package| package["id"].as_str()).collect();
-    if ids.is_empty() {
-        return Ok(());
-    }
-    workspace::run(cargo(toolchain, "update", project).args(ids))
-}
-
-fn cargo(toolchain: &Path, subcommand: &str, project: &Path) -> Command {
-    let mut command = Command::new(toolchain.join("bin/cargo"));
-    command.args([subcommand, "--quiet", "--manifest-path"]).arg(project.join("Cargo.toml"));
-    command.env("RUSTC", toolchain.join("bin/rustc"));
+fn check(project: &Path) -> Command {
+    let mut command = workspace::cargo();
+    command.args(["check", "--quiet", "--manifest-path"]).arg(project.join("Cargo.toml"));
     command.env("CARGO_TARGET_DIR", target().join("platforms/target"));
     command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0");
     command

@@ -261,7 +261,7 @@ impl Message {
         let descriptor = own.or_else(|| DescriptorPool::global().get_message_by_name(name));
 
         let field = self.0.descriptor.get_field(2).ok_or_else(malformed)?;
-        let encoded = self.records(&field)?.pop().map(|record| record.content).unwrap_or_default();
+        let encoded = self.records(&field)?.pop().map_or_default(|record| record.content);
         self.inner(&descriptor.ok_or_else(malformed)?, encoded)?.into_value()
     }
 

@@ -338,7 +338,7 @@ fn read(
     headers.retain(|(name, _)| !name.eq_ignore_ascii_case("accept-encoding"));
     let credentials = remote::Credentials { server: &arguments.url, headers: &headers };
 
-    let documents = document.map(std::slice::from_ref).unwrap_or_default();
+    let documents = document.map_or_default(std::slice::from_ref);
     let inputs = Inputs { documents, include: &arguments.include, overlay: &arguments.overlay };
     let format = arguments.format.of_diagnostics();
     let location = Location {

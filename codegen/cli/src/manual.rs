@@ -86,7 +86,7 @@ fn section(command: &mut Command) -> String {
 
 fn item(argument: &Arg) -> String {
     let help = argument.get_long_help().or(argument.get_help()).map(ToString::to_string);
-    let short = argument.get_short().map(|short| format!("`-{short}`, ")).unwrap_or_default();
+    let short = argument.get_short().map_or_default(|short| format!("`-{short}`, "));
     let mut text = format!("- {short}`{argument}`");
     // Further paragraphs are indented, so that they stay in the item of the list.
     let indented = |paragraph: &str| paragraph.replace('\n', "\n  ");

@@ -40,7 +40,7 @@ fn table(suggestion: &PageSuggestion) -> String {
         [only] => format!("1 operation, `{only}`"),
         all @ [first, ..] => format!("{} operations, such as `{first}`", all.len()),
     };
-    let source = suggestion.extension.map(|name| format!("; from `{name}`")).unwrap_or_default();
+    let source = suggestion.extension.map_or_default(|name| format!("; from `{name}`"));
     let keys =
         toml::to_string(&suggestion.rule).expect("a rule is a table of strings and small numbers");
     let keys: Vec<_> = keys.lines().map(escape).collect();

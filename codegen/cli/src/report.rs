@@ -217,7 +217,7 @@ fn failing_operations(diagnostics: &Diagnostics) -> String {
     };
     let failing = names(LossKind::Success).difference(&names(LossKind::Operation)).count();
     let text = counted_if_any(failing, "operation always fails", "operations always fail");
-    text.map(|text| format!("; {text}")).unwrap_or_default()
+    text.map_or_default(|text| format!("; {text}"))
 }
 
 /// Runs the generator, and shows its present stage if the error stream is a terminal.

@@ -312,11 +312,7 @@ impl<'c> Draft<'c> {
     /// The values of the path parameters, from left to right.
     pub(crate) fn ids(&self) -> Vec<String> {
         let text = |value: &Value| scalar(value).unwrap_or_else(|| value.to_string());
-        self.layout
-            .path
-            .iter()
-            .map(|input| self.value(*input).map(text).unwrap_or_default())
-            .collect()
+        self.layout.path.iter().map(|input| self.value(*input).map_or_default(text)).collect()
     }
 
     /// The resource at or below which the request is.

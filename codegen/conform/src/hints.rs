@@ -104,7 +104,7 @@ impl Hints {
                 if node.is_some_and(|node| reader.is_read_only(node)) {
                     hints.read_only.insert(origin.span);
                 }
-                let schemas = node.map(|node| reader.schemas(node)).unwrap_or_default();
+                let schemas = node.map_or_default(|node| reader.schemas(node));
                 hints
                     .examples
                     .insert(origin.span, schemas.into_iter().flat_map(schema_examples).collect());
@@ -224,7 +224,7 @@ impl<'w> Reader<'_, 'w> {
     fn examples(&self, holder: Node<'w>) -> Vec<Value> {
         let named = holder.get("examples").into_iter().flat_map(Node::members);
         let named = named.filter_map(|example| self.follow(example.value)?.get("value"));
-        let schemas = holder.get("schema").map(|schema| self.schemas(schema)).unwrap_or_default();
+        let schemas = holder.get("schema").map_or_default(|schema| self.schemas(schema));
         let direct = holder.get("example").into_iter().chain(named).map(json);
         direct.chain(schemas.into_iter().flat_map(schema_examples)).collect()
     }

@@ -171,7 +171,7 @@ impl Report {
     /// The differences that [`Plan::check_server`](crate::http::Plan::check_server) has found, except the
     /// accepted ones.
     pub fn differences(&self) -> Vec<Difference> {
-        self.results.as_ref().map(Results::differences).unwrap_or_default()
+        self.results.as_ref().map_or_default(Results::differences)
     }
 
     /// Returns true if an id that was passed to [`Plan::accept`](crate::http::Plan::accept) matches no
@@ -188,7 +188,7 @@ impl Report {
         let failures = self.checks.iter().filter(|check| check.id == "run");
         let failures: String =
             failures.map(|check| text(check.outcome.as_str(), check, &[])).collect();
-        failures + &self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default()
+        failures + &self.leftovers.as_ref().map_or_default(Leftovers::text)
     }
 
     /// Adds the checks of a run, and prints their causes if the format allows that.
@@ -236,9 +236,9 @@ impl Report {
             Format::Text => {
                 let coverage =
                     self.coverage.as_ref().map(|coverage| format!("\n{}", coverage.text()));
-                let leftovers = self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default();
-                let compared = self.changes.as_ref().map(Changes::scope_text).unwrap_or_default();
-                let causes = self.results.as_ref().map(Results::summary).unwrap_or_default();
+                let leftovers = self.leftovers.as_ref().map_or_default(Leftovers::text);
+                let compared = self.changes.as_ref().map_or_default(Changes::scope_text);
+                let causes = self.results.as_ref().map_or_default(Results::summary);
                 print(&format!(
                     "{}{compared}{leftovers}\n{}{causes}\n",
                     coverage.unwrap_or_default(),

@@ -21,7 +21,7 @@ fn file(path: &str) -> String {
         clients: Acceptance { accepted: vec!["V1_3_0".to_owned()], notes: Vec::new() },
     };
     let files = emit(&bundles(), &Options { evolution: Some(evolution), ..options() });
-    files.into_iter().find(|file| file.path == path).map(|file| file.text).unwrap_or_default()
+    files.into_iter().find(|file| file.path == path).map_or_default(|file| file.text)
 }
 
 #[test]

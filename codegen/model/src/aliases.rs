@@ -42,7 +42,7 @@ impl Types {
 
     /// The members of the object that a type refers to directly. Empty for any other type.
     pub fn members_of(&self, ty: &Type) -> &[Member] {
-        self.definition_of(ty).map(Definition::members).unwrap_or_default()
+        self.definition_of(ty).map_or_default(Definition::members)
     }
 
     /// The members of every object.

@@ -48,7 +48,7 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     );
     raise(policy.gate.is_some() || policy.rows.is_some(), Fault::GateUnavailable, false);
     raise(policy.pass_through.is_none(), Fault::NotAcceptable, true);
-    let media = operation.body.as_ref().map(|body| body.media.as_slice()).unwrap_or_default();
+    let media = operation.body.as_ref().map_or_default(|body| body.media.as_slice());
     raise(media.iter().any(|media| media.media_type != "*/*"), Fault::MediaType, false);
     raise(!media.is_empty(), Fault::TooLarge, policy.body_limit.is_none());
     raise(media.iter().any(is_text), Fault::Unreadable, false);

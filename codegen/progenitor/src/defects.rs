@@ -24,7 +24,7 @@ pub(crate) fn types(file: &syn::File) -> &[Item] {
         Item::Mod(module) if module.ident == "types" => module.content.as_ref(),
         _ => None,
     });
-    content.map(|(_, items)| items.as_slice()).unwrap_or_default()
+    content.map_or_default(|(_, items)| items.as_slice())
 }
 
 /// The name of a struct or an enum.
@@ -146,7 +146,7 @@ fn default_implementor(item: &Item) -> Option<String> {
 }
 
 fn last(path: &Path) -> String {
-    path.segments.last().map(|segment| segment.ident.to_string()).unwrap_or_default()
+    path.segments.last().map_or_default(|segment| segment.ident.to_string())
 }
 
 #[cfg(test)]

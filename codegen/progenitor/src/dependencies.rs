@@ -56,7 +56,7 @@ pub(crate) fn of(generator: &Generator) -> Vec<Dependency> {
             "chrono",
             "{ version = \"0.4\", default-features = false, features = [\"serde\", \"std\"] }",
         ),
-        (types.uses_regress(), "regress", "\"0.12\""),
+        (types.uses_regress(), "regress", "\"0.13\""),
         (types.uses_uuid(), "uuid", "{ version = \"1\", features = [\"serde\", \"v4\"] }"),
         (generator.uses_futures(), "futures", "\"0.3\""),
         (generator.uses_websockets(), "base64", "\"0.22\""),

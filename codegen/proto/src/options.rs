@@ -110,11 +110,10 @@ impl Options {
 
     pub(crate) fn field(&self, options: &DynamicMessage) -> FieldOption {
         let said = said(options, self.field.as_ref());
-        said.map(|said| FieldOption {
+        said.map_or_default(|said| FieldOption {
             secret: flag(&said, "secret"),
             opaque: flag(&said, "opaque"),
         })
-        .unwrap_or_default()
     }
 }
 

@@ -17,10 +17,7 @@ pub(crate) fn schema(definition: &str, version: &str) -> Value {
         serde_saphyr::from_str_with_options(definition, options).unwrap_or_default();
     let versions = parsed.pointer_mut("/spec/versions").and_then(Value::as_array_mut);
     let found = versions.into_iter().flatten().find(|one| one["name"] == version);
-    found
-        .and_then(|one| one.pointer_mut("/schema/openAPIV3Schema"))
-        .map(Value::take)
-        .unwrap_or_default()
+    found.and_then(|one| one.pointer_mut("/schema/openAPIV3Schema")).map_or_default(Value::take)
 }
 
 /// A version of a kind in the test material.

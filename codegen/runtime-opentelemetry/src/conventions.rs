@@ -98,7 +98,7 @@ fn version_number(version: Version) -> Option<&'static str> {
 fn full_url(base: &Uri, template: &str) -> String {
     let scheme = base.scheme_str().unwrap_or("http");
     let host = base.host().unwrap_or_default();
-    let port = base.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
+    let port = base.port_u16().map_or_default(|port| format!(":{port}"));
     let prefix = if base.path().len() > 1 { format!("/{REDACTED}") } else { String::new() };
     format!("{scheme}://{host}{port}{prefix}{}", redacted(template))
 }

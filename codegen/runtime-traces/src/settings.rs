@@ -157,7 +157,7 @@ mod tests {
 
     fn url(variables: &str) -> String {
         match Settings::read(&environment(variables)) {
-            Ok(settings) => settings.map(|settings| settings.url).unwrap_or_default(),
+            Ok(settings) => settings.map_or_default(|settings| settings.url),
             Err(error) => error.0,
         }
     }

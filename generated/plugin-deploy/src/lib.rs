@@ -5,6 +5,10 @@
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
 #[cfg(feature = "client")]
+#[allow(
+    clippy::result_large_err,
+    reason = "errors come from the contract"
+)]
 pub mod client;
 pub mod code;
 pub mod events;

@@ -5,7 +5,7 @@
 //! `KCP_BIN`. Times include this program, which acts as administrator, providers and tenants, and
 //! whose relay counts the requests of the hub.
 
-#![expect(
+#![allow(
     clippy::unwrap_used,
     clippy::panic,
     clippy::cast_precision_loss,

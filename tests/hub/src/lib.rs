@@ -3,7 +3,7 @@
 //! Each [`World`] has a hub and a control plane to itself: an embedded one, or a kcp if `KCP_BIN`
 //! names the program or `COUNTERPART_TEST_KUBECONFIG` a running one. See `docs/hub/testing.md`.
 
-#![expect(
+#![allow(
     clippy::unwrap_used,
     clippy::panic,
     clippy::missing_panics_doc,

@@ -264,8 +264,7 @@ impl World {
             .header("x-kedge-org", org)
             .header("x-kedge-workspace", name)
             .header("content-type", "application/json");
-        self.send(request.body(body.map(|body| body.to_string()).unwrap_or_default()).unwrap())
-            .await
+        self.send(request.body(body.map_or_default(|body| body.to_string())).unwrap()).await
     }
 
     /// Enables a provider as `ada`, without any permission claim, and waits until its API can be

@@ -94,7 +94,7 @@ where
 /// # Panics
 ///
 /// If the method does not exist or does not take these messages.
-#[expect(clippy::panic, reason = "a test that names a method that does not exist proves nothing")]
+#[allow(clippy::panic, reason = "a test that names a method that does not exist proves nothing")]
 pub async fn exchange(client: &Client, method: &str, requests: &[Vec<u8>]) -> Answer {
     let request = requests.first().map_or(&[][..], Vec::as_slice);
     match method {

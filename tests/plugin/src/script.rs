@@ -133,7 +133,7 @@ impl Script {
     /// # Panics
     ///
     /// With [`Act::Panic`].
-    #[expect(clippy::panic, reason = "a panic is what the test is about")]
+    #[allow(clippy::panic, reason = "a panic is what the test is about")]
     pub async fn perform(&self, call: &Call) {
         let act = locked(&self.act).clone();
         match act {

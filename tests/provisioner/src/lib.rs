@@ -3,7 +3,7 @@
 //! A [`World`] is a folder with the files of an operator, in which both programs run. A [`Relay`]
 //! between them records what the provisioner is sent.
 
-#![expect(clippy::panic, clippy::missing_panics_doc, reason = "a test that cannot go on fails")]
+#![allow(clippy::panic, clippy::missing_panics_doc, reason = "a test that cannot go on fails")]
 
 mod programs;
 mod relay;

@@ -4,7 +4,7 @@
 //! Cargo tells the crates of different workspaces apart by name only, so two suites must not use
 //! the same package name for different sources.
 
-#![expect(clippy::panic, reason = "test support fails the test")]
+#![allow(clippy::panic, reason = "test support fails the test")]
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

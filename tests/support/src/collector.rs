@@ -1,6 +1,6 @@
 //! Receives traces over OTLP/HTTP, and decodes them with the types that OpenTelemetry publishes.
 
-#![expect(clippy::unwrap_used, clippy::missing_panics_doc, reason = "test support fails the test")]
+#![allow(clippy::unwrap_used, clippy::missing_panics_doc, reason = "test support fails the test")]
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};

@@ -11,7 +11,7 @@
 //! This hides a feature that a project forgets to enable. The tests of generated manifests do not
 //! use it, and neither does `cargo xtask release-check`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![allow(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;

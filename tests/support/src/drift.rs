@@ -6,7 +6,7 @@
 //! A single `cargo check` compiles them all. For a side that may still compile without a published
 //! version, the row has the line that `generate` must print instead.
 
-#![expect(clippy::panic, reason = "test support fails the test")]
+#![allow(clippy::panic, reason = "test support fails the test")]
 
 use std::path::{Path, PathBuf};
 

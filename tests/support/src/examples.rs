@@ -1,6 +1,6 @@
 //! Reads the examples of a contract: `contracts/<name>/examples/<operation>/<case>.yaml`.
 
-#![expect(clippy::panic, reason = "what tests share fails as tests do")]
+#![allow(clippy::panic, reason = "what tests share fails as tests do")]
 
 use std::path::{Path, PathBuf};
 

@@ -15,7 +15,7 @@ impl Identity {
     /// # Panics
     ///
     /// If the system has no random numbers.
-    #[expect(clippy::unwrap_used, reason = "test support fails the test")]
+    #[allow(clippy::unwrap_used, reason = "test support fails the test")]
     pub fn generate() -> Self {
         let mut parameters = CertificateParams::default();
         parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);

@@ -1,6 +1,6 @@
 //! Calls a server at a steady rate while a test disturbs it.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![allow(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::net::SocketAddr;
 use std::sync::mpsc::{self, RecvTimeoutError};

@@ -1,6 +1,6 @@
 //! Finds and starts the programs of this repository.
 
-#![expect(clippy::panic, reason = "test support fails the test")]
+#![allow(clippy::panic, reason = "test support fails the test")]
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};

@@ -9,7 +9,7 @@
 //! let program = sandbox.program("example");
 //! ```
 
-#![expect(clippy::unwrap_used, clippy::missing_panics_doc, reason = "a test fails by a panic")]
+#![allow(clippy::unwrap_used, clippy::missing_panics_doc, reason = "a test fails by a panic")]
 
 use std::fs::File;
 use std::path::{Path, PathBuf};

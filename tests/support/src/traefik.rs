@@ -1,6 +1,6 @@
 //! Runs Traefik, and restarts two copies of a server under load behind it.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![allow(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs::{self, File};
 use std::net::SocketAddr;

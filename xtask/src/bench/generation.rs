@@ -129,7 +129,7 @@ fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
         shown(check),
         build.map_or_else(|| "skipped".to_owned(), shown),
         subject.seconds,
-        subject.megabytes.map(|most| format!(" and {most} MB")).unwrap_or_default(),
+        subject.megabytes.map_or_default(|most| format!(" and {most} MB")),
         if met { "met" } else { "not met" },
     );
     match &subject.document {

@@ -35,7 +35,7 @@ enum Check {
     Features,
     /// The runtimes compile with the lowest dependency versions that their manifests allow.
     MinimalVersions,
-    /// The toolkit compiles for Windows and macOS. Needs the toolchains of `check-platforms`.
+    /// The toolkit compiles for Windows and macOS. Needs their targets from rustup.
     Platforms,
     /// The command installs from packaged crates, and the README's example works with it.
     Packaged,
@@ -66,7 +66,7 @@ impl Check {
         match self {
             Self::Advisories => require_subcommand("deny"),
             Self::Api => require_subcommand("semver-checks"),
-            Self::Platforms => platforms::require_toolchains(),
+            Self::Platforms => platforms::require_targets(),
             Self::Git if !workspace::output(git().args(["status", "--porcelain"]))?.is_empty() => {
                 Err("commit your changes first: an installation from git would not contain them"
                     .to_owned())

@@ -85,8 +85,7 @@ impl Event {
 
 /// The progress in words, such as `2 of 5: waiting, create bucket/media`.
 pub(crate) fn describe(progress: &Progress) -> String {
-    let count =
-        progress.total.map(|total| format!("{} of {total}: ", progress.done)).unwrap_or_default();
+    let count = progress.total.map_or_default(|total| format!("{} of {total}: ", progress.done));
     let phase = match progress.phase() {
         Phase::Unspecified | Phase::Running => String::new(),
         other @ (Phase::Queued | Phase::Waiting | Phase::RollingBack) => {
@@ -128,5 +127,5 @@ pub(crate) fn level(level: Level) -> String {
 
 /// Empty if the time is missing.
 pub(crate) fn time(time: Option<&Timestamp>) -> String {
-    time.map(ToString::to_string).unwrap_or_default()
+    time.map_or_default(ToString::to_string)
 }

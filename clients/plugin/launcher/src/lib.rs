@@ -48,11 +48,6 @@
 //! 8. It is healthy, reports the ID and the versions of the lock file, and supports the operations
 //!    that the command needs.
 
-#![expect(
-    clippy::result_large_err,
-    reason = "an error occurs at most once for each start of a process"
-)]
-
 #[cfg(not(unix))]
 compile_error!(
     "the launcher needs Unix sockets and signals: it does not support Windows, but you can use it \

@@ -296,7 +296,7 @@ impl FileFlags {
 
 impl EnvironmentFlag {
     pub(super) fn scope(&self) -> Scope {
-        self.environment.as_ref().map(Scope::environment).unwrap_or_default()
+        self.environment.as_ref().map_or_default(Scope::environment)
     }
 }
 

@@ -317,7 +317,7 @@ impl ControlPlane {
         let mut protections = Vec::new();
         for Resource { key, settings, .. } in resources {
             let declared = self.lifecycle.protections.of(key);
-            let recorded = records.get(key).map(|record| record.protection).unwrap_or_default();
+            let recorded = records.get(key).map_or_default(|record| record.protection);
             let next = if declared == Protection::Unset { recorded } else { declared };
             let protected = next == Protection::Protected;
             if protected != (recorded == Protection::Protected) {

@@ -112,7 +112,7 @@ impl Document {
 
     /// The content, with the names of variables and files in place of their values.
     pub(super) fn written(&self) -> Value {
-        self.root.as_ref().map(Node::to_json).unwrap_or_default()
+        self.root.as_ref().map_or_default(Node::to_json)
     }
 
     /// Whether the value at a pointer is from a variable or file, or contains such a value.

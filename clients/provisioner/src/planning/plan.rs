@@ -324,7 +324,7 @@ fn complete(change: &mut PlannedChange, knowledge: &Knowledge<'_>) -> bool {
         (true, false) => Reason::Different,
     };
     if !is_absent && (is_applied || record.action == Action::Updated) {
-        let mut drift = inspection.map(|inspection| drift(record, inspection)).unwrap_or_default();
+        let mut drift = inspection.map_or_default(|inspection| drift(record, inspection));
         change.action = Action::Updated;
         change.damage = drift.remove(DAMAGE).and_then(|damage| damage.as_str().map(str::to_owned));
         change.differences =

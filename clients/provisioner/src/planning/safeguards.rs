@@ -72,7 +72,7 @@ impl Lifecycle {
 
     fn is_protected(&self, change: &PlannedChange, record: Option<&Record>) -> bool {
         let file = &self.protections;
-        let recorded = record.map(|record| record.protection).unwrap_or_default();
+        let recorded = record.map_or_default(|record| record.protection);
         let is_covered = |record: &Record| {
             file.covers(&record.key, recorded)
                 || file.covers(&self.moves.destination(record), recorded)

@@ -274,7 +274,7 @@ pub(crate) fn explain<E>(error: &Error<E>) -> String {
 
     // The innermost cause is the informative one, such as "connection refused".
     let cause = successors(error.source(), |&cause| cause.source()).last();
-    let cause = cause.map(|cause| format!(": {cause}")).unwrap_or_default();
+    let cause = cause.map_or_default(|cause| format!(": {cause}"));
     printable(&format!("{error}{cause}"), 500)
 }
 

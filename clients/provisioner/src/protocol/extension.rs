@@ -102,7 +102,7 @@ impl PlanExtensions {
     /// Decodes the extensions for one of the resources in a plan.
     pub(crate) fn decode(outcome: &Result<Outcome, PlanFailure>, key: &ResourceKey) -> Self {
         match outcome {
-            Ok(outcome) => outcome.result(key).map(Self::from_result).unwrap_or_default(),
+            Ok(outcome) => outcome.result(key).map_or_default(Self::from_result),
             Err(PlanFailure::Refused(_)) => Self::default(),
             Err(PlanFailure::Other(_)) => Self::unreadable(),
         }
@@ -145,7 +145,7 @@ impl PlanExtensions {
             creates_missing: x_effect == Some(wire::Effect::CreatesMissing),
             fingerprint: x_fingerprint,
             sensitive: Sensitive { names, is_incomplete: malformed.sensitive },
-            details: x_details.map(Details::from_wire).unwrap_or_default(),
+            details: x_details.map_or_default(Details::from_wire),
             // This replays a past release, so it mustn't follow changes to the contract.
             has_strictly_valid_details: Details::deserialize(&outputs["x-details"]).is_ok(),
             malformed,

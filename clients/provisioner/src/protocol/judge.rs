@@ -37,7 +37,7 @@ pub(crate) fn judge(outcome: Result<Outcome, String>, keys: &[&ResourceKey]) -> 
         results.push(judge_change(&outcome, &own));
     }
     let strays = found.keys().map(|(id, environment)| {
-        let place = environment.map(|environment| format!("{environment}/")).unwrap_or_default();
+        let place = environment.map_or_default(|environment| format!("{environment}/"));
         format!(
             "ignored a result for `{}`, which wasn't in the request",
             printable(&format!("{place}{id}"), 255)

@@ -128,11 +128,7 @@ pub(crate) fn history(history: &History) -> String {
             .map_or(("running", ""), |end| (end.outcome.as_str(), end.detail.as_str()));
         let separator = if detail.is_empty() { "" } else { ": " };
         let at = time(entry.begun_at);
-        let by = history
-            .authors
-            .get(&entry.id)
-            .map(|author| format!(" (by {author})"))
-            .unwrap_or_default();
+        let by = history.authors.get(&entry.id).map_or_default(|author| format!(" (by {author})"));
         text.push_str(&format!(
             "{at} {} {}: {outcome}{separator}{detail}{by}\n",
             entry.action, entry.detail

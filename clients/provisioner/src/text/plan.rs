@@ -120,9 +120,8 @@ fn planned_change(change: &PlannedChange, sharers: usize) -> String {
     let is_telling = sharers == 1
         || change.description.is_empty()
         || change.effect != Effect::KeepData && change.action != Action::Removed;
-    let texts = [Some(&change.description), Some(&change.summary).filter(|_| is_telling)]
-        .into_iter()
-        .flatten();
+    let texts =
+        [Some(&change.description), is_telling.then_some(&change.summary)].into_iter().flatten();
     let texts = texts.filter(|text| !text.is_empty() && change.objection.as_ref() != Some(text));
     lines.extend(texts.map(|text| format!("provisioner: {text}")));
     let details = &change.details;
@@ -173,7 +172,7 @@ fn difference(difference: &Difference) -> String {
     let change = match (from, to) {
         (Some(from), Some(to)) => values::change(from, to),
         (Some(from), None) => format!("{} → (not set)", values::value(from)),
-        (None, to) => to.as_ref().map(values::value).unwrap_or_default(),
+        (None, to) => to.as_ref().map_or_default(values::value),
     };
     let drift = drifted_from
         .as_ref()

@@ -24,7 +24,7 @@ pub(super) fn refine(
         for name in operations {
             let [old, new] = versions.each_ref().map(|(contract, operations)| {
                 let operation = operations.get(&name);
-                operation.map(|operation| alternatives(contract, operation)).unwrap_or_default()
+                operation.map_or_default(|operation| alternatives(contract, operation))
             });
             let change = Change::new(rule, "", &sentence).breaking(breaks).operations([name]);
             all.push(describe(change, &old, &new));

@@ -217,7 +217,7 @@ pub(super) fn check_options(settings: &Settings, language: Language) -> Result<(
 /// Errors in the protos come first, because they can be the reason why a path matches nothing.
 pub(super) fn check_contract(reading: &Reading) -> Result<(), UsageError> {
     let contract = reading.grpc_contract().filter(|_| !reading.has_errors());
-    fail_with(&contract.map(rpc::unfitting_settings).unwrap_or_default())
+    fail_with(&contract.map_or_default(rpc::unfitting_settings))
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {

@@ -133,7 +133,7 @@ fn draft_document(document: &Path, product: &mut Product) -> io::Result<Option<D
         }
         several => {
             let mut files = write::with_relative_paths(several)?;
-            let root = files.first().map(|file| file.path.clone()).unwrap_or_default();
+            let root = files.first().map_or_default(|file| file.path.clone());
             if root.contains('/') {
                 files.push(write::File { path: ROOT_FILE.to_owned(), text: format!("{root}\n") });
             }

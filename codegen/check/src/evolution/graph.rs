@@ -262,7 +262,7 @@ impl Node {
 
     /// The values of a fact. Empty if the node lacks it.
     pub(super) fn texts(&self, topic: impl Borrow<Topic>) -> Vec<&str> {
-        self.facts.get(topic.borrow()).map(Fact::texts).unwrap_or_default()
+        self.facts.get(topic.borrow()).map_or_default(Fact::texts)
     }
 
     /// The first node of a part.

@@ -22,7 +22,7 @@ pub(super) fn lines(diagnostics: &Diagnostics, sources: &Sources) -> String {
             code: diagnostic.code.id,
             severity: diagnostic.severity.to_string(),
             message: &diagnostic.message,
-            location: labels.first().map(|label| label.location).unwrap_or_default(),
+            location: labels.first().map_or_default(|label| label.location),
             labels,
             notes: &diagnostic.notes,
             help: diagnostic.help.as_deref(),

@@ -27,8 +27,7 @@ pub(super) fn of_failures(findings: &Findings<'_>) -> String {
         .old
         .as_deref()
         .filter(is_word)
-        .map(|version| format!("@{version}"))
-        .unwrap_or_default();
+        .map_or_default(|version| format!("@{version}"));
     let failing = findings.changes.iter().filter(|finding| finding.fails());
     failing
         .map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id)))

@@ -65,8 +65,7 @@ fn change(finding: &Finding<'_>) -> String {
     let details = [
         (!place.is_empty()).then(|| place.join(" ")),
         finding.example.as_ref().map(|example| {
-            let value =
-                example.value().map(|value| format!(" {}", code(&value))).unwrap_or_default();
+            let value = example.value().map_or_default(|value| format!(" {}", code(&value)));
             format!("was valid: {}{value}", sentence(&example.request()))
         }),
         finding

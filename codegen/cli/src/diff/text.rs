@@ -36,7 +36,7 @@ fn change(finding: &Finding<'_>) -> String {
 
 /// `breaks callers (accepted)`
 pub(super) fn label(finding: &Finding<'_>) -> String {
-    let excuse = finding.excuse().map(|excuse| format!(" ({excuse})")).unwrap_or_default();
+    let excuse = finding.excuse().map_or_default(|excuse| format!(" ({excuse})"));
     finding.verdict() + &excuse
 }
 

@@ -227,7 +227,7 @@ fn choose_name(
     }
 
     let own = package_name(folder);
-    let above = project::normalized(folder).parent().map(package_name).unwrap_or_default();
+    let above = project::normalized(folder).parent().map_or_default(package_name);
     let names = [Some(own.clone()), Some(format!("{above}-{own}")), name_of_contract(contract)];
     names.into_iter().flatten().find(is_free).ok_or_else(|| {
         format!("the project already has a crate named `{own}`; choose another name with `--name`")

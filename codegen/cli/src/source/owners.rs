@@ -70,7 +70,7 @@ impl Owners {
     ) -> Result<Self, Unreadable> {
         let named = location.inputs.documents.first();
         let current = self.all.first();
-        let saved = current.map(Owner::documents).unwrap_or_default();
+        let saved = current.map_or_default(Owner::documents);
         let Some(document) = named.or(saved.first()) else { return Ok(self) };
         let is_current = |folder: &PathBuf| current.is_some_and(|owner| owner.folder == *folder);
 

@@ -348,7 +348,7 @@ fn a_service_is_only_created_from_a_valid_document_with_operations() {
     run(&folder, "init missing.yaml", 2);
     let printed = run(&folder, "init broken.yaml", 1);
     assert!(printed.ends_with("nothing was written\n"), "{printed}");
-    assert!(contents(&folder) == before);
+    assert_eq!(contents(&folder), before);
 
     let printed = run(&folder, "init empty.yaml", 0);
     assert!(printed.contains("created the `new-errors` package"), "{printed}");

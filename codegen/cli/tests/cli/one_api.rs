@@ -136,5 +136,5 @@ fn new_without_a_template_points_to_init() {
         let printed = run(&root, command, 2);
         assert!(printed.contains("run `counterpart init CONTRACT`"), "{printed}");
     }
-    assert!(contents(&root) == before);
+    assert_eq!(contents(&root), before);
 }

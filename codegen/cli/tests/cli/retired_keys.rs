@@ -148,7 +148,7 @@ fn an_earlier_flag_creates_nothing() {
             );
         }
     }
-    assert!(contents(&root) == before);
+    assert_eq!(contents(&root), before);
 }
 
 #[test]

@@ -208,7 +208,7 @@ impl Gist {
         let rule = if matches!(self.kind, Kind::ServerError | Kind::NoResponse) {
             // An accepted one must not hide that all requests fail.
             let extent = if has_succeeded { "some" } else { "all" };
-            let status = self.status.map(|status| status.to_string()).unwrap_or_default();
+            let status = self.status.map_or_default(|status| status.to_string());
             format!("{extent} {status}")
         } else {
             self.rule.clone()

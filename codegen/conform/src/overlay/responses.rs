@@ -229,7 +229,7 @@ impl<'w> Planner<'_, 'w> {
         }
         for site in sites {
             self.note_optional_body(*site);
-            let inherited = common.map(|(media_types, _)| media_types.clone()).unwrap_or_default();
+            let inherited = common.map_or_default(|(media_types, _)| media_types.clone());
             if site.media_types() != inherited {
                 self.detach(target, *site);
             }
@@ -314,7 +314,7 @@ impl<'w> Planner<'_, 'w> {
         let has_schema = self.source.dialect == Dialect::Swagger
             && bodies.len() == 1
             && bodies.iter().all(is_produced);
-        let first = sites.first().map(Site::difference).unwrap_or_default();
+        let first = sites.first().map_or_default(Site::difference);
         let description = if sites.len() > 1 {
             format!("{first}, as do other operations that share this response")
         } else {
@@ -324,7 +324,7 @@ impl<'w> Planner<'_, 'w> {
             target,
             path: Vec::new(),
             description,
-            occurrence: sites.first().map(|site| site.case.occurrence.clone()).unwrap_or_default(),
+            occurrence: sites.first().map_or_default(|site| site.case.occurrence.clone()),
             replaced: None,
             properties: Vec::new(),
             bodies,

@@ -130,7 +130,7 @@ pub(super) fn counted_ends(paging: &Paging, walk: &Walk) -> Vec<Variant> {
         }
 
         let advice = |key: &str, other_key: &str, other: Option<&PropertyPath>| {
-            let removal = other.map(|_| format!(" instead of `{other_key}`")).unwrap_or_default();
+            let removal = other.map_or_default(|_| format!(" instead of `{other_key}`"));
             format!("set `{key} = \"{}\"`{removal}", pointer(&path))
         };
         let rule = Paging { total: None, page_count: None, ..paging.clone() };

@@ -125,7 +125,7 @@ impl Model {
             Form::Urls => json!(format!("http://localhost/notes/{id}")),
         };
         match self.form {
-            Form::Number => ids.first().map(item).unwrap_or_default(),
+            Form::Number => ids.first().map_or_default(item),
             _ => ids.iter().map(item).collect(),
         }
     }
@@ -354,7 +354,7 @@ fn ids_in(value: &Value) -> Vec<i64> {
     match value {
         Value::Null => Vec::new(),
         Value::Array(items) => items.iter().flat_map(ids_in).collect(),
-        Value::Object(properties) => properties.get("id").map(ids_in).unwrap_or_default(),
+        Value::Object(properties) => properties.get("id").map_or_default(ids_in),
         Value::Bool(value) => vec![i64::from(*value)],
         Value::Number(number) => ids_in(&number.to_string().into()),
         Value::String(text) => {

@@ -85,7 +85,7 @@ impl Table {
     /// Whether the schema has enough of the type to be no accident, and values of the type are
     /// valid for it.
     fn is_typical(&self, schema: &Schema, name: &str) -> bool {
-        let properties = self.properties.get(name).map(Vec::as_slice).unwrap_or_default();
+        let properties = self.properties.get(name).map_or_default(Vec::as_slice);
         // The type always writes these. Kubernetes itself has made `name` of references required
         // only over time.
         let mut always_written = properties.iter().filter(|property| property.is_required);

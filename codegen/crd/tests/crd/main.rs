@@ -56,8 +56,7 @@ fn of_folder(files: &[(&str, &[u8])]) -> Output {
     };
     let files = model
         .as_ref()
-        .map(|model| emit_for_version(model, &options, KubernetesVersion::default()))
-        .unwrap_or_default();
+        .map_or_default(|model| emit_for_version(model, &options, KubernetesVersion::default()));
     let diagnostics = text(&diagnostics, &sources, Style::Plain)
         .replace(&format!("{}/", folder.path().display()), "");
     Output { model, files, diagnostics }

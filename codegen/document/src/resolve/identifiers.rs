@@ -44,12 +44,12 @@ impl<'w> Identifiers<'w> {
     }
 
     pub(super) fn dynamic(&self, name: &str) -> &[Node<'w>] {
-        self.dynamic.get(name).map(Vec::as_slice).unwrap_or_default()
+        self.dynamic.get(name).map_or_default(Vec::as_slice)
     }
 
     /// The anchors with this name in one schema resource.
     pub(super) fn anchors(&self, name: &str, resource: Node<'w>) -> Vec<Node<'w>> {
-        let all = self.anchors.get(name).map(Vec::as_slice).unwrap_or_default();
+        let all = self.anchors.get(name).map_or_default(Vec::as_slice);
         all.iter().copied().filter(|anchor| self.resource(*anchor) == resource).collect()
     }
 

@@ -16,7 +16,7 @@ fn places(read: &Read) -> String {
     };
     let mut out = String::new();
     for node in document.nodes() {
-        let name = node.key_span().map(place).unwrap_or_default();
+        let name = node.key_span().map_or_default(place);
         let written = node.written().replace("\r\n", "⏎").replace('\n', "⏎");
         writeln!(out, "{:<14} {name:>9} {:>9}  {written}", node.pointer(), place(node.span()))
             .expect("a string takes everything");

@@ -90,7 +90,7 @@ fn removable(types: &Types) -> BTreeMap<TypeId, Option<String>> {
             else {
                 continue;
             };
-            let tag = Some(union.tag.clone()).filter(|_| variant.tags.len() == 1);
+            let tag = (variant.tags.len() == 1).then(|| union.tag.clone());
             let known = found.entry(id).or_insert_with(|| tag.clone());
             if *known != tag {
                 *known = None;

@@ -13,8 +13,7 @@ pub fn unknown_idempotent_operations(contract: &Contract, options: &Options) -> 
             continue;
         }
         let hint = nearest_name(pattern, contract.operations.iter().flat_map(matchable_names))
-            .map(|meant| format!("; did you mean `{meant}`?"))
-            .unwrap_or_default();
+            .map_or_default(|meant| format!("; did you mean `{meant}`?"));
         messages.push(format!("`{pattern}` in `idempotent` matches no generated operation{hint}"));
     }
     messages

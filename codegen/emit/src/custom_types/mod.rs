@@ -137,7 +137,7 @@ impl Declared {
         let mut declared = Self::new(ty, scope);
         if shows_secret(&scope.contract.types, ty) {
             let hidden = scope.decoding_name("counterpart::own::Hidden");
-            let inner = declared.view.map(|view| format!("<{view}>")).unwrap_or_default();
+            let inner = declared.view.map_or_default(|view| format!("<{view}>"));
             declared.view = Some(hidden + &inner);
         }
         declared

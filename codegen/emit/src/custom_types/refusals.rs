@@ -18,7 +18,7 @@ pub fn unknown_choices(contract: &Contract, options: &Options) -> Vec<String> {
     let schemas: Vec<&str> = schemas.map(|(_, definition)| definition.name.wire.as_str()).collect();
     let unknown = |name: &str| {
         let nearest = nearest_name(name, schemas.iter().copied());
-        let hint = nearest.map(|found| format!("; did you mean `{found}`?")).unwrap_or_default();
+        let hint = nearest.map_or_default(|found| format!("; did you mean `{found}`?"));
         format!("the generated code has no schema `{name}`{hint}")
     };
 

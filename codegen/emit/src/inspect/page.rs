@@ -64,10 +64,10 @@ fn operation_row(operation: &Operation) -> Vec<String> {
         if operation.has_any_method() { "any" } else { operation.method.as_str() }.to_owned(),
         code(&operation.path.text),
         name(operation),
-        policy.gate.as_ref().map(permission).unwrap_or_default(),
-        policy.audit.as_ref().map(|audit| code(&audit.relation)).unwrap_or_default(),
-        policy.event.as_ref().map(|event| code(&event.name.wire)).unwrap_or_default(),
-        policy.body_limit.map(|limit| format!("{limit} bytes")).unwrap_or_default(),
+        policy.gate.as_ref().map_or_default(permission),
+        policy.audit.as_ref().map_or_default(|audit| code(&audit.relation)),
+        policy.event.as_ref().map_or_default(|event| code(&event.name.wire)),
+        policy.body_limit.map_or_default(|limit| format!("{limit} bytes")),
     ]
 }
 

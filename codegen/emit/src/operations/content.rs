@@ -128,7 +128,7 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
         Some(ty) if !is_stream => Some(Declared::hiding(ty, scope)),
         _ => content_type(&media.content, multipart, scope).map(Declared::from),
     };
-    let decoding = value.map(|ty| decode_value(ty, scope).declared()).unwrap_or_default();
+    let decoding = value.map_or_default(|ty| decode_value(ty, scope).declared());
     Written { ty, content, decoding }
 }
 

@@ -17,11 +17,8 @@ pub(super) fn declare_request(
     scope: &mut Scope<'_>,
 ) -> Declaration {
     let names = &operation.names;
-    let server = scope
-        .contract
-        .own_url(operation)
-        .map(|url| format!(" at {}", string(&url)))
-        .unwrap_or_default();
+    let server =
+        scope.contract.own_url(operation).map_or_default(|url| format!(" at {}", string(&url)));
     let path = string(&path_with_query(operation)) + &server + &exceptions(rivals);
     let security = security(operation, &scope.contract.schemes);
     let mut entries: Vec<Entry> = operation

@@ -107,6 +107,8 @@ impl Manifest<'_> {
             lines.push(format!("name = {}", toml(&self.contract.replace('-', "_"))));
         }
         lines.extend(["test = false", "doctest = false"].map(str::to_owned));
+        // The empty table tells Cargo that the workspace's lints are left out on purpose.
+        lines.extend(["", "[lints]"].map(str::to_owned));
         let tables = [("[features]", &self.features), ("[dependencies]", &self.dependencies)];
         for (name, table) in tables.into_iter().filter(|(_, table)| !table.is_empty()) {
             lines.extend([String::new(), name.to_owned()]);

@@ -163,6 +163,9 @@ fn print_allowed_lints(contract: &Contract, module: &str, sheet: &mut Sheet) {
         _ if standard.is_some() => {
             ("clippy::all, clippy::pedantic", "names come from the contract")
         }
+        _ if module == "client" || contract.services.iter().any(|one| one.snake == module) => {
+            ("clippy::result_large_err", "errors come from the contract")
+        }
         _ => return,
     };
 

@@ -69,8 +69,7 @@ pub fn unfitting_settings(contract: &Contract) -> Vec<String> {
     for (key, paths, noun, names) in checks {
         for path in paths.iter().filter(|path| is_unmatched(path, names)) {
             let advice = suggestion(path, names)
-                .map(|meant| format!("; did you mean `.{meant}`?"))
-                .unwrap_or_default();
+                .map_or_default(|meant| format!("; did you mean `.{meant}`?"));
             messages.push(format!("`{path}` in `prost.{key}` matches no generated {noun}{advice}"));
         }
     }

@@ -118,7 +118,7 @@ fn declare_refusal(root: &str, scope: &mut Scope<'_>) -> Declaration {
             entries.push(Entry::new(Paragraphs::default(), left, String::new()));
         }
     }
-    let by = discriminator.map(|name| format!(" by {}", string(name))).unwrap_or_default();
+    let by = discriminator.map_or_default(|name| format!(" by {}", string(name)));
     Declaration {
         keyword: "problems",
         docs: Paragraphs::sentence("The error type for [`Gate::check`]."),

@@ -57,7 +57,7 @@ pub(super) fn print_problem_bodies(
     sheet: &mut Sheet,
 ) {
     let own = body_types(scope.contract, scope);
-    let others = other.map(|other| body_types(other.contract, scope)).unwrap_or_default();
+    let others = other.map_or_default(|other| body_types(other.contract, scope));
 
     if !own.is_disjoint(&others) && other.is_some_and(Modules::has_features) {
         let types = own.intersection(&others).map(|id| scope.named(*id));

@@ -26,7 +26,7 @@ pub(super) fn declared<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) -
             continue;
         }
         let node = declaration(composer, offer, field);
-        let examples = node.map(|node| examples_of(composer.resolver, node)).unwrap_or_default();
+        let examples = node.map_or_default(|node| examples_of(composer.resolver, node));
         let place = Place::new(&field.name.wire, node.and_then(|node| node.get("schema")));
         let lines = composer.compose(&field.ty, place, &examples).map(|value| lines(field, &value));
         for line in lines

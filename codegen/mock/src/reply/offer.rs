@@ -97,8 +97,7 @@ pub(super) fn offers<'d>(
         }
     }
     for offer in &mut offers {
-        offer.examples =
-            offer.media_node().map(|node| examples_of(resolver, node)).unwrap_or_default();
+        offer.examples = offer.media_node().map_or_default(|node| examples_of(resolver, node));
         if let OfferedBody::Problem(problem) = offer.body {
             let code = |example: &Example<'d>| example.value.get(&problem.discriminator)?.as_str();
             offer.examples.retain(|example| code(example) == Some(&problem.code));

@@ -227,7 +227,7 @@ impl Kind {
         let holders = [(None, Some(ty)), (Some("metadata"), type_of(ty, "metadata"))];
         let mut candidates = Vec::new();
         for (outer, holder) in holders {
-            for found in holder.map(|ty| identifiers(types, ty, &self.path)).unwrap_or_default() {
+            for found in holder.map_or_default(|ty| identifiers(types, ty, &self.path)) {
                 let Some(ty) = holder.and_then(|holder| type_of(holder, &found.text)) else {
                     continue;
                 };

@@ -35,7 +35,7 @@ impl<'a> Lowering<'a> {
                 }
                 found.push(node);
                 let parts: Vec<Node<'a>> =
-                    node.get("allOf").map(|parts| parts.items().collect()).unwrap_or_default();
+                    node.get("allOf").map_or_default(|parts| parts.items().collect());
                 waiting.extend(parts.into_iter().rev());
             }
         }
@@ -70,7 +70,7 @@ impl<'a> Lowering<'a> {
 
     pub(super) fn schema_docs(&mut self, schema: Node<'a>) -> Docs {
         let resolved = self.resolver.follow(schema, Position::Schema, &mut self.diagnostics);
-        resolved.map(|resolved| resolved_docs(&resolved)).unwrap_or_default()
+        resolved.map_or_default(|resolved| resolved_docs(&resolved))
     }
 
     /// The first value of a keyword.

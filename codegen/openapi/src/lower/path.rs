@@ -34,11 +34,8 @@ pub(crate) fn parse(text: &str) -> Result<Parsed, Fault> {
     let (path, query) = cut(rest, '?');
     let inner = path.strip_prefix('/').ok_or(Fault::Relative)?;
     let segments = inner.split('/').map(segment).collect::<Result<_, _>>()?;
-    let template = PathTemplate {
-        text: path.to_owned(),
-        segments,
-        query: query.map(pairs).unwrap_or_default(),
-    };
+    let template =
+        PathTemplate { text: path.to_owned(), segments, query: query.map_or_default(pairs) };
     Ok(Parsed { template, fragment: fragment.map(str::to_owned), patterns: Patterns::new() })
 }
 
@@ -237,7 +234,7 @@ mod tests {
                     .iter()
                     .map(|(name, value)| format!(" ?{name}={value}"))
                     .collect();
-                let fragment = fragment.map(|fragment| format!(" #{fragment}")).unwrap_or_default();
+                let fragment = fragment.map_or_default(|fragment| format!(" #{fragment}"));
                 format!("/{}{}{fragment}", segments.join("/"), query.concat())
             }
             Err(fault) => format!("{fault:?}"),

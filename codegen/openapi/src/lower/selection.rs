@@ -156,8 +156,7 @@ impl Selection {
         for (kind, given, known) in [("tag", &self.tags, tags), ("name", &self.operations, names)] {
             for name in given.iter().filter(|name| !known.contains(name.as_str())) {
                 let nearest = nearest_name(name, known.iter().copied());
-                let hint =
-                    nearest.map(|meant| format!("; did you mean `{meant}`?")).unwrap_or_default();
+                let hint = nearest.map_or_default(|meant| format!("; did you mean `{meant}`?"));
                 let verb = if kind == "name" && name.contains('*') { "matches" } else { "has" };
                 messages.push(format!("no operation {verb} the {kind} `{name}`{hint}"));
             }

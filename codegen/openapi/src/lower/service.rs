@@ -47,8 +47,7 @@ pub(super) fn services(
             Some(tag) => declared
                 .iter()
                 .find(|(known, _)| *known == tag)
-                .map(|(_, node)| docs(*node))
-                .unwrap_or_default(),
+                .map_or_default(|(_, node)| docs(*node)),
             None => Docs { summary: Some(summary.to_owned()), description: None },
         },
     };

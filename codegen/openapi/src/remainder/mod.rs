@@ -192,7 +192,7 @@ fn fill(url: &str, variable: Node<'_>, value: &str) -> String {
 /// reported broken references.
 fn targets<'w>(resolver: &Resolver<'w>, node: Node<'w>, position: Position) -> Vec<Node<'w>> {
     let found = resolver.follow(node, position, &mut Diagnostics::default());
-    found.map(|found| found.siblings().chain([found.node]).collect()).unwrap_or_default()
+    found.map_or_default(|found| found.siblings().chain([found.node]).collect())
 }
 
 fn text<'w>(node: Node<'w>, name: &str) -> Option<&'w str> {

@@ -123,7 +123,7 @@ impl<'w> Reader<'_, 'w> {
             .into_iter()
             .flatten()
             .find(|holder| holder.get("servers").is_some());
-        details.servers = holder.map(servers).unwrap_or_default();
+        details.servers = holder.map_or_default(servers);
         details.sunset = sunset(node);
         if let Some(body) = node.get("requestBody").filter(|_| operation.body.is_none()) {
             details.unread.push((UnreadPart::Body, self.fingerprint(body)));

@@ -239,8 +239,7 @@ fn with(place: &str, members: &str) -> String {
 /// The model without positions, and the diagnostics without line numbers.
 fn model_and_diagnostics(text: &str) -> (String, String) {
     let lowered = lowered(text);
-    let contract =
-        lowered.contract.as_ref().map(|contract| format!("{contract:#?}")).unwrap_or_default();
+    let contract = lowered.contract.as_ref().map_or_default(|contract| format!("{contract:#?}"));
     let places = Regex::new(r"(start|end): \d+|pointer: .*").expect("a pattern");
     let said: Vec<String> =
         lowered.diagnostics.iter().map(|one| format!("{} {}", one.code, one.message)).collect();

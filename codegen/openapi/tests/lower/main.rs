@@ -44,7 +44,7 @@ struct Lowered {
 impl Lowered {
     /// The model and all diagnostics as text.
     fn text(&self) -> String {
-        let contract = self.contract.as_ref().map(print::contract).unwrap_or_default();
+        let contract = self.contract.as_ref().map_or_default(print::contract);
         let diagnostics = print::diagnostics(&self.diagnostics, &self.sources);
         if diagnostics.is_empty() { contract } else { format!("{contract}\n{diagnostics}") }
     }

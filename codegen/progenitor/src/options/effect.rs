@@ -41,6 +41,6 @@ impl ProgenitorOptions {
 
 fn unknown(key: &str, noun: &str, name: &str, known: &[String]) -> String {
     let nearest = nearest_name(name, known.iter().map(String::as_str));
-    let hint = nearest.map(|found| format!("; did you mean `{found}`?")).unwrap_or_default();
+    let hint = nearest.map_or_default(|found| format!("; did you mean `{found}`?"));
     format!("`{key}` in `[progenitor]`: the client has no {noun} `{}`{hint}", name.escape_debug())
 }

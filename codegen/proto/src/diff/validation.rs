@@ -53,10 +53,10 @@ pub(super) fn differences(
     let Some(new) = Validated::new(&comparison.new, new) else { return Vec::new() };
     // A message that is not generated, such as `google.protobuf.Empty`, has no rules.
     let old = Validated::new(&comparison.old, old);
-    let demands = old.as_ref().map(|old| old.of_message(pairs)).unwrap_or_default();
+    let demands = old.as_ref().map_or_default(|old| old.of_message(pairs));
     let mut differences = compare(subject, &demands, &new.of_message(pairs));
     for [before, after] in &pairs.kept {
-        let demands = old.as_ref().map(|old| old.of_field(before)).unwrap_or_default();
+        let demands = old.as_ref().map_or_default(|old| old.of_field(before));
         differences.extend(compare(&subject_of(after), &demands, &new.of_field(after)));
         let lost_presence = before.label == Label::Optional && after.label == Label::Implicit;
         let had_value =

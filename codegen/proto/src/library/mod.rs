@@ -121,7 +121,7 @@ pub(crate) fn fallback_file(name: &str) -> Option<File> {
 
 /// Returns a [fallback file](fallback_file)'s imports, for which the user may still have copies.
 pub(crate) fn fallback_imports(name: &str) -> Vec<String> {
-    fallback_file(name).map(|file| FileDescriptorProto::from(file).dependency).unwrap_or_default()
+    fallback_file(name).map_or_default(|file| FileDescriptorProto::from(file).dependency)
 }
 
 fn parse_declarations(name: &str, package: &str, declarations: &str) -> File {

@@ -77,7 +77,7 @@ fn codes() -> String {
 fn messages(import: &str, all: &[Message]) -> String {
     let mut source = format!("import 'google/protobuf/{import}.proto';");
     for (outer, inner) in all {
-        let inner = inner.map(|inner| message(inner, "")).unwrap_or_default();
+        let inner = inner.map_or_default(|inner| message(inner, ""));
         source += &message(*outer, &inner);
     }
     source

@@ -24,8 +24,7 @@ pub(super) fn lower(rest: &Served) -> HashMap<String, Vec<HttpBinding>> {
         response_body: binding
             .response_body
             .as_ref()
-            .map(FieldDescriptor::name)
-            .unwrap_or_default()
+            .map_or_default(FieldDescriptor::name)
             .to_owned(),
     };
 

@@ -45,7 +45,7 @@ pub(super) fn lower(
         );
         return None;
     };
-    let errors = known.map(|known| context.errors(&option, known, diagnostics)).unwrap_or_default();
+    let errors = known.map_or_default(|known| context.errors(&option, known, diagnostics));
     let effect = context.effect(&option, diagnostics);
     context.check_stated(&option, diagnostics);
     let output = context.output(&option, diagnostics);

@@ -43,7 +43,7 @@ impl<'a> Paths<'a> {
     pub(super) fn type_name(&self, package: &str, full_name: &str) -> TypeName {
         let rust = foreign_path(self.extern_packages, package, full_name).unwrap_or_else(|| {
             let known = self.packages.iter().find(|known| known.name == package);
-            let mut parts = known.map(|known| known.modules.clone()).unwrap_or_default();
+            let mut parts = known.map_or_default(|known| known.modules.clone());
             parts.push(nested_path(below(package, full_name).unwrap_or(full_name)));
             parts.join("::")
         });

@@ -76,7 +76,7 @@ impl<'a> Schemas<'a> {
             models: models.map(|model| (model.name.wire.as_str(), model)).collect(),
             pool,
             files: pool.files().map(|file| (file.name().to_owned(), places.of(&file))).collect(),
-            prefix: package.map(|package| format!("{package}.")).unwrap_or_default(),
+            prefix: package.map_or_default(|package| format!("{package}.")),
             components: Map::new(),
             waiting: Vec::new(),
         }

@@ -41,7 +41,7 @@ impl Rules {
         let compile =
             || Compiled::new(crate::definition::schema(K::definition(), &K::version(&())));
         let compiled = self.compiled.get_or_init(compile);
-        compiled.as_ref().map(|compiled| compiled.violations(new, old)).unwrap_or_default()
+        compiled.as_ref().map_or_default(|compiled| compiled.violations(new, old))
     }
 }
 

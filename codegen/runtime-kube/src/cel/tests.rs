@@ -11,8 +11,7 @@ use super::Compiled;
 use crate::Violation;
 
 fn violations(schema: &Value, new: &Value, old: Option<&Value>) -> Vec<String> {
-    let found =
-        Compiled::new(schema.clone()).map(|rules| rules.violations(new, old)).unwrap_or_default();
+    let found = Compiled::new(schema.clone()).map_or_default(|rules| rules.violations(new, old));
     found.iter().map(ToString::to_string).collect()
 }
 

@@ -19,7 +19,7 @@ use crate::{Log, caller, grpc, request_tokens};
 
 const CALLERS: usize = 4;
 /// The first start compiles the server, which takes minutes on a busy machine.
-const STARTUP: Duration = Duration::from_secs(900);
+const STARTUP: Duration = Duration::from_mins(15);
 
 const AS_MACHINE: &str = "grant_type=client_credentials&client_id=web&client_secret=secret";
 const AS_ADA: &str = "grant_type=password&username=ada&password=secret&client_secret=secret";

@@ -80,7 +80,7 @@ impl Outgoing {
     /// Takes the method, the path and the header fields of a raw request. The query stays, since it
     /// can have credentials.
     pub(super) fn with_head(mut self, head: http::request::Parts) -> Result<Self, Vec<String>> {
-        let query = self.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+        let query = self.uri.query().map_or_default(|query| format!("?{query}"));
         let uri = Uri::try_from(format!("{}{query}", head.uri.path()));
         self.uri = uri.map_err(|_| vec![INVALID_TARGET.to_owned()])?;
         self.method = head.method;

@@ -19,7 +19,7 @@ use std::time::Duration;
 
 /// Without a limit, a stream over a connection that has died silently would wait for ever. Proxies
 /// close a quiet connection much sooner, so servers send heartbeats well within this time.
-const STREAM_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+const STREAM_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// Everything that a client knows. Its clones and calls share one value, which a setter copies.
 #[derive(Clone)]

@@ -49,7 +49,7 @@ impl From<Map> for UndeclaredProperties {
 
 impl From<UndeclaredProperties> for Map {
     fn from(properties: UndeclaredProperties) -> Self {
-        properties.0.map(|map| *map).unwrap_or_default()
+        properties.0.map_or_default(|map| *map)
     }
 }
 

@@ -191,7 +191,7 @@ impl Fields {
             return Self::none();
         }
         let cookies = layout.has_cookies.then(|| cookies(headers));
-        let cookies = cookies.as_deref().map(of_cookies).unwrap_or_default();
+        let cookies = cookies.as_deref().map_or_default(of_cookies);
         let mut short_query = ShortQuery::default();
         let mut pairs = None;
         short_query.read(if layout.has_query { query } else { "" });

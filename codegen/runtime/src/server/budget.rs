@@ -133,7 +133,7 @@ impl Reservation {
         let is_small = usage.is_within_allowance(more);
         // Checking and adding are one step. Otherwise two threads could both take the last room,
         // and then refuse each other.
-        let grown = usage.budget.used.fetch_update(Relaxed, Relaxed, |used| {
+        let grown = usage.budget.used.try_update(Relaxed, Relaxed, |used| {
             used.checked_add(more).filter(|_| is_small || used.saturating_sub(own) < limit)
         });
         if grown.is_ok() {

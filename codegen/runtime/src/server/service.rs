@@ -436,7 +436,7 @@ impl Service {
                     .is_some_and(|own| is_returning && own.operation == plan.operation.id) =>
             {
                 let operation = plan.operation;
-                let request_id = entered.map(|outer| outer.request_id).unwrap_or_default();
+                let request_id = entered.map_or_default(|outer| outer.request_id);
                 let entered =
                     Entered { service: self.clone(), operation: operation.id, request_id };
                 let request = Request::from_parts(parts, body);

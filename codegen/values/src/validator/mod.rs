@@ -345,7 +345,7 @@ fn unique(mut keys: impl Iterator<Item = String>, rule: impl FnOnce() -> Rule) -
 }
 
 fn unique_by(names: &[String], items: &[Value]) -> Checked {
-    let part = |item: &Value, name: &String| item.get(name).map(key).unwrap_or_default();
+    let part = |item: &Value, name: &String| item.get(name).map_or_default(key);
     let whole = |item: &Value| names.iter().map(|name| part(item, name) + "\n").collect::<String>();
     unique(items.iter().map(whole), || Rule::UniqueBy(names.to_vec()))
 }

@@ -238,7 +238,7 @@ impl<'v, 'c> Variator<'v, 'c> {
             let ty = Type::Named(id);
             let found = cases(self.supplier.validator(), &ty, value).into_iter();
             changes.extend(found.map(|case| {
-                let pointer = case.fault.map(|fault| fault.pointer).unwrap_or_default();
+                let pointer = case.fault.map_or_default(|fault| fault.pointer);
                 Change { pointer, ..Change::new(Intent::Fault, case.value) }
             }));
             changes.extend(

@@ -61,7 +61,7 @@ async fn serve(flags: Flags) -> CommandResult {
     if let Some(path) = &flags.kubeconfig {
         write_private(path, &plane.kubeconfig()).map_err(|error| Failure::in_file(path, &error))?;
     }
-    print(&format!("listening on {}\n", plane.url()))?;
+    _ = print(&format!("listening on {}\n", plane.url()))?;
     while signals.next().await != Signal::Stop {}
     Ok(ExitCode::SUCCESS)
 }

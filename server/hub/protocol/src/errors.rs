@@ -85,7 +85,7 @@ fn own_text(error: &(dyn Error + 'static)) -> String {
         return String::new();
     }
     let text = error.to_string();
-    let source = error.source().map(ToString::to_string).unwrap_or_default();
+    let source = error.source().map_or_default(ToString::to_string);
     text.strip_suffix(&source).unwrap_or(&text).trim_end_matches([':', ' ']).to_owned()
 }
 

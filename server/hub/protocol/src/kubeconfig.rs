@@ -87,10 +87,7 @@ fn describe_fault(error: &KubeconfigError) -> String {
     match error {
         KubeconfigError::ReadConfig(error, _) => format!("cannot be read: {error}"),
         KubeconfigError::Parse(error) => {
-            let line = error
-                .location()
-                .map(|at| format!("; check line {}", at.line()))
-                .unwrap_or_default();
+            let line = error.location().map_or_default(|at| format!("; check line {}", at.line()));
             format!("is not a kubeconfig{line}")
         }
         KubeconfigError::CurrentContextNotSet | KubeconfigError::LoadContext(_) => {

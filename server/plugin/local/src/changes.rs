@@ -27,7 +27,7 @@ impl Changes {
         let planned = state.site_settings();
         let database = if site.has_data_for(state) { Action::Same } else { Action::Create };
         let mut settings =
-            present.as_ref().map(|present| differences(present, &planned)).unwrap_or_default();
+            present.as_ref().map_or_default(|present| differences(present, &planned));
         let application = match present {
             Some(present) if present.command.is_some() != planned.command.is_some() => {
                 Action::Replace

@@ -16,8 +16,6 @@
 //! | [`supervisor`], `group` | the process that runs the user's command, and ends all processes of it |
 //! | [`application`] | the list of notes that runs without a command |
 
-#![expect(clippy::result_large_err, reason = "handlers return the errors of the contract")]
-
 pub mod application;
 mod backups;
 mod changes;

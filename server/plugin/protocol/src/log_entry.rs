@@ -101,7 +101,7 @@ impl LogEntry {
                 fields: Vec::new(),
             };
         };
-        let mut take = |name: &str| members.remove(name).map(text).unwrap_or_default();
+        let mut take = |name: &str| members.remove(name).map_or_default(text);
         let level = take("@level");
         let message = take("@message");
         let module = take("@module");

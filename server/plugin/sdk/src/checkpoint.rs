@@ -83,7 +83,7 @@ impl Change {
     pub(crate) fn begin(call: &Call, context: Option<&CallContext>) -> Option<Self> {
         let link = call.extensions().get::<Link>()?;
         *lock(&link.operation_id) =
-            Some(context.map(|context| context.operation_id.clone()).unwrap_or_default());
+            Some(context.map_or_default(|context| context.operation_id.clone()));
         Some(Self(link.clone()))
     }
 }

@@ -36,7 +36,7 @@ pub(crate) fn start<P>() {
     // Fails if the provider has set up a log of its own.
     let _ = tracing_subscriber::registry().with(HostLog.with_filter(filter)).try_init();
     std::panic::set_hook(Box::new(|panic| {
-        let place = panic.location().map(ToString::to_string).unwrap_or_default();
+        let place = panic.location().map_or_default(ToString::to_string);
         // The message can contain anything, also secrets that are not known as such.
         tracing::error!(place, "the provider panicked");
     }));

@@ -82,7 +82,6 @@ impl Profile {
 
     /// Makes a plan for the stack of a request. It contains the state that the following operations
     /// need.
-    #[expect(clippy::result_large_err, reason = "handlers return this type")]
     pub fn plan<S: State>(&self, request: PlanRequest, state: &S) -> Result<StoredPlan, PlanError> {
         let tier = self.tier(&request)?;
         Ok(StoredPlan {
@@ -143,7 +142,7 @@ impl Profile {
 
     /// The first event of an operation.
     pub fn started(&self, context: Option<&CallContext>) -> Started {
-        let operation_id = context.map(|context| context.operation_id.clone()).unwrap_or_default();
+        let operation_id = context.map_or_default(|context| context.operation_id.clone());
         Started { at: now(), operation_id, provider_version: self.version.to_owned() }
     }
 }

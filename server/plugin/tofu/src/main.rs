@@ -4,8 +4,6 @@
 //! OpenTofu's state. So any member of a team can change it. The folder on this machine matters only
 //! after a kill; see [`stack`].
 
-#![expect(clippy::result_large_err, reason = "handlers return the errors of the contract")]
-
 mod backups;
 mod change;
 mod ephemeral;

@@ -79,7 +79,7 @@ impl StackState {
         let state = self
             .tofu_state()
             .map_err(|error| Integrity::new(Outcome::NothingChanged, error.to_string()))?;
-        Ok(state.map(|state| state.outputs().clone()).unwrap_or_default())
+        Ok(state.map_or_default(|state| state.outputs().clone()))
     }
 
     pub(crate) fn set_tofu_state(&mut self, state: &TofuState) {

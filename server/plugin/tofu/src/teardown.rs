@@ -23,7 +23,7 @@ pub(crate) async fn run(
     }
 
     let state = State::read(&work).map_err(|error| unusable_state(&error))?;
-    let resources = state.as_ref().map(State::resources).unwrap_or_default();
+    let resources = state.as_ref().map_or_default(State::resources);
     let mut result = TeardownResult::default();
     if !resources.is_empty() {
         // After a success, the host may forget the only state that names them.

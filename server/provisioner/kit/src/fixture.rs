@@ -111,7 +111,7 @@ impl Fixture {
         if let Some(problem) = problems.first() {
             return Err(problem.to_string());
         }
-        let value = node.map(|node| node.to_json()).unwrap_or_default();
+        let value = node.map_or_default(|node| node.to_json());
         serde_path_to_error::deserialize(value).map_err(|error| error.to_string())
     }
 

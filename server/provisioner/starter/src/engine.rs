@@ -99,7 +99,7 @@ impl Engine {
     /// an operation.
     pub(crate) async fn start(self: &Arc<Self>, mut job: Job) -> oneshot::Receiver<Answer> {
         let (sender, receiver) = oneshot::channel();
-        job.answer = Some(sender).filter(|_| job.operation.is_none());
+        job.answer = job.operation.is_none().then_some(sender);
         let queue = match job.step {
             // Plans change nothing, and need not wait.
             Step::Plan => Uuid::now_v7().to_string(),

@@ -145,7 +145,7 @@ impl ServerFlags {
         let metrics = Metrics::new(|_| {});
         let application = Application { service, document, probe, metrics, limits };
         let server = HttpServer::builder().idle_timeout(idle_timeout).start(listener, application);
-        print(&format!("listening on http://{address}\n"))?;
+        _ = print(&format!("listening on http://{address}\n"))?;
         while signals.next().await != Signal::Stop {}
         server.drain().await;
         Ok(ExitCode::SUCCESS)

@@ -278,5 +278,5 @@ impl fmt::Debug for History {
 }
 
 fn state_digest(state: Option<&State>) -> String {
-    digest(state.map(State::as_bytes).unwrap_or_default())
+    digest(state.map_or_default(State::as_bytes))
 }

@@ -118,7 +118,7 @@ impl Folder {
     /// Returns the started creations whose outcome neither the log nor OpenTofu's last state shows.
     fn find_undecided(&self, log: &[u8], state: Option<&State>) -> Result<Vec<Unrecorded>, Error> {
         let creations = messages::creations(log);
-        let recorded = state.map(State::resources).unwrap_or_default();
+        let recorded = state.map_or_default(State::resources);
         let mut undecided = &creations.started - &creations.failed;
         // A replacement can have the old object's ID, so only the log shows that it's new.
         undecided.retain(|address| {

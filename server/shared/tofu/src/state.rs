@@ -234,7 +234,7 @@ pub(crate) fn known_outputs(outputs: &Value) -> Outputs {
 
 /// The items of an array. OpenTofu omits empty ones.
 pub(crate) fn items(array: &Value) -> &[Value] {
-    array.as_array().map(Vec::as_slice).unwrap_or_default()
+    array.as_array().map_or_default(Vec::as_slice)
 }
 
 pub(crate) fn properties(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
@@ -246,8 +246,8 @@ pub(crate) fn text(string: &Value) -> &str {
 }
 
 pub(crate) fn instance_address(resource: &Value, instance: &Value) -> String {
-    let module = resource["module"].as_str().map(|module| format!("{module}.")).unwrap_or_default();
-    let key = instance.get("index_key").map(|key| format!("[{key}]")).unwrap_or_default();
+    let module = resource["module"].as_str().map_or_default(|module| format!("{module}."));
+    let key = instance.get("index_key").map_or_default(|key| format!("[{key}]"));
     format!("{module}{}.{}{key}", text(&resource["type"]), text(&resource["name"]))
 }
 

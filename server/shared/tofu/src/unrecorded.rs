@@ -264,7 +264,7 @@ impl Folder {
     fn unrecorded(&self) -> Result<Vec<Unrecorded>, Error> {
         let Some(list) = self.read(UNRECORDED)? else { return Ok(Vec::new()) };
         let state = State::read(&self.root).ok().flatten();
-        let recorded = state.as_ref().map(State::resources).unwrap_or_default();
+        let recorded = state.as_ref().map_or_default(State::resources);
         let finished = self.interrupted_creations()?.finished;
 
         let parse = |line: &str| {

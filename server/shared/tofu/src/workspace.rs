@@ -227,7 +227,7 @@ impl Workspace {
 
     /// The outputs in the stored state.
     pub fn outputs(&self) -> Result<Outputs, Error> {
-        Ok(self.state()?.map(|state| state.outputs().clone()).unwrap_or_default())
+        Ok(self.state()?.map_or_default(|state| state.outputs().clone()))
     }
 
     /// Stores a state, unless the stored one is newer. Of two unrelated states, the one with

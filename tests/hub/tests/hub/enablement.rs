@@ -43,7 +43,7 @@ impl Shop {
             if body.is_some() {
                 request = request.header("content-type", "application/json");
             }
-            let text = body.as_ref().map(Value::to_string).unwrap_or_default();
+            let text = body.as_ref().map_or_default(Value::to_string);
             let reply = self.world.send(request.body(text).unwrap()).await;
             (!reply.headers.contains_key("retry-after")).then_some(reply)
         })

@@ -1,7 +1,5 @@
 //! The hub on a control plane, with providers and tenants.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod access;
 mod bootstrap;
 mod browser;

@@ -1,7 +1,5 @@
 //! The program `counterpart-plugins` as a process, with real providers.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod checkpoints;
 mod cloud;
 mod configuration;

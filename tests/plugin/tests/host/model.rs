@@ -441,7 +441,7 @@ impl Run {
         known.incomplete = match (step.operation, is_success) {
             ("backup", _) => known.incomplete,
             ("restore", true) => known.incomplete.filter(|operation| *operation != "restore"),
-            (operation, _) => Some(operation).filter(|_| !is_success),
+            (operation, _) => (!is_success).then_some(operation),
         };
         if known.incomplete.is_some() {
             self.doubts += 1;
@@ -479,7 +479,7 @@ impl File {
         let Self { project, region, protected, stops_on_unknown, volumes, typo } = self;
         let unknown_effects = if *stops_on_unknown { "stop" } else { "warn" };
         let (own, misplaced) = match typo {
-            None => (protected.map(|value| format!("protected: {value}")).unwrap_or_default(), ""),
+            None => (protected.map_or_default(|value| format!("protected: {value}")), ""),
             Some(Typo::Key) => ("protectd: true".to_owned(), ""),
             Some(Typo::Indentation) => (String::new(), "protected: true"),
             Some(Typo::Syntax) => ("protected: [true".to_owned(), ""),

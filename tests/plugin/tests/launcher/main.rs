@@ -1,7 +1,5 @@
 //! The launcher with real processes: what it refuses to start, and what it survives.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod dependencies;
 mod installation;
 mod lock_files;

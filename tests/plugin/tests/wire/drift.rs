@@ -1,8 +1,6 @@
 //! Each change of a gRPC contract must break hand-written code exactly where the code uses what
 //! changed.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
-
 #[path = "../../drift/rows.rs"]
 mod rows;
 

@@ -1,7 +1,5 @@
 //! Generation is deterministic, and the committed code is up to date.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
-
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;

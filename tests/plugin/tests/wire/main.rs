@@ -1,7 +1,5 @@
 //! The generated client calls the generated server over TCP.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
-
 mod drift;
 mod events;
 mod examples;

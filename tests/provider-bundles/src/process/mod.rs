@@ -5,7 +5,7 @@
 //! [`Caller`] sends plain HTTP requests. [`World::on`] adds a real PostgreSQL, a real [`SpiceDb`]
 //! or both.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
+#![allow(clippy::panic, reason = "a test that cannot go on fails")]
 
 mod binary;
 mod bodies;

@@ -5,7 +5,7 @@
 //! Two wrappers cause problems that no request can cause: [`Faulty`] around the database, and
 //! [`Recording`] around the authorization checks.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
+#![allow(clippy::panic, reason = "a test that cannot go on fails")]
 
 mod bodies;
 pub mod engine;

@@ -46,7 +46,7 @@ impl<C> Recording<C> {
     fn note(&self, question: String) -> Result<(), CheckError> {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner).push(question);
         let count = |left: usize| if left == usize::MAX { Some(left) } else { left.checked_sub(1) };
-        let is_cut = self.left.fetch_update(Ordering::SeqCst, Ordering::SeqCst, count).is_err();
+        let is_cut = self.left.try_update(Ordering::SeqCst, Ordering::SeqCst, count).is_err();
         let unavailable = is_cut || self.unavailable.load(Ordering::SeqCst);
         if unavailable {
             Err(CheckError::Unavailable("a test has cut the line".to_owned()))

@@ -1,5 +1,5 @@
 //! A SpiceDB server for a test, and its client.
-#![expect(clippy::panic, reason = "what a test asks for is there, or the test ends")]
+#![allow(clippy::panic, reason = "what a test asks for is there, or the test ends")]
 
 use std::path::Path;
 

@@ -1,7 +1,5 @@
 //! The Helm chart and the Containerfile, and the servers that they describe.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeMap;
 use std::fs;
 

@@ -1,8 +1,6 @@
 //! The page `/docs` in a browser: it shows all operations, loads nothing from other servers, and
 //! causes no errors.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::{Path, PathBuf};
 use std::process::Command;
 

@@ -1,8 +1,6 @@
 //! `cargo xtask up provider-bundles` in a fresh clone: the service starts, and every printed
 //! command works.
 
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::process::CommandExt;

@@ -1,7 +1,5 @@
 //! Tests of the provider-bundle service through its router.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
-
 mod access;
 mod audit;
 mod cursors;

@@ -1,7 +1,5 @@
 //! The generated provider-bundles server and client against each other over TCP.
 
-#![expect(clippy::panic, reason = "a test that cannot go on fails")]
-
 mod bundles;
 mod client;
 mod clouds;

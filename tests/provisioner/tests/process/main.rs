@@ -1,7 +1,5 @@
 //! Provisioners, the conformance kit and the control plane as processes.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod callers;
 mod cloud;
 mod commands;

@@ -93,7 +93,7 @@ impl Application {
     fn write(&self, site: &Site) {
         let disk = |Entry { id, size, engine, protected, .. }: &Entry| {
             let protected =
-                protected.map(|protected| format!(", protected: {protected}")).unwrap_or_default();
+                protected.map_or_default(|protected| format!(", protected: {protected}"));
             format!("{id}, settings: {{size: {size}, engine: {engine}}}{protected}")
         };
         let disks: Vec<String> = self.entries.iter().map(disk).collect();

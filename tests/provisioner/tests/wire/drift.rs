@@ -5,8 +5,6 @@
 //! and compares the compiler's errors. It proves for a real implementation what the drift table of
 //! the toolkit proves for single changes.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 use std::process::Command;
 

@@ -23,7 +23,7 @@ fn accepting(questions: usize, case: &'static str) -> Scene {
         }
         assert_eq!(request.path(), "/operations/d41f7c06-52b9-4e8a-a6d3-0c97e15b8f24");
         let goes_on = left
-            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1))
+            .try_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1))
             .is_ok();
         example_response(EXAMPLES.get("GetOperation", if goes_on { "in_progress" } else { case }))
     }))

@@ -10,7 +10,7 @@
 //! records requests and sends responses that the test has chosen. One exchange therefore covers
 //! decoding and encoding in both directions.
 
-#![expect(clippy::panic, reason = "test support fails the test")]
+#![allow(clippy::panic, reason = "test support fails the test")]
 
 mod compare;
 mod examples;

@@ -2,7 +2,7 @@
 //!
 //! The component `COUNTERPART_POSTGRES` is the folder with `initdb`, `postgres` and `psql`.
 
-#![expect(clippy::panic, reason = "test support fails the test")]
+#![allow(clippy::panic, reason = "test support fails the test")]
 
 mod copies;
 mod pooler;
@@ -116,7 +116,7 @@ impl Postgres {
     pub fn url_for(&self, user: &str, password: &str, database: &str) -> String {
         let socket = self.folder.display().to_string().replace('/', "%2F");
         // The name of the socket contains the port.
-        let port = self.address.map(|address| format!(":{}", address.port())).unwrap_or_default();
+        let port = self.address.map_or_default(|address| format!(":{}", address.port()));
         format!("postgres://{user}:{password}@{socket}{port}/{database}")
     }
 

@@ -67,8 +67,7 @@ impl Request {
     /// The request in HTTP/1.1.
     pub fn to_bytes(&self) -> Vec<u8> {
         let Self { method, target, request_id, body } = self;
-        let request_id =
-            request_id.as_ref().map(|id| format!("X-Request-Id: {id}\r\n")).unwrap_or_default();
+        let request_id = request_id.as_ref().map_or_default(|id| format!("X-Request-Id: {id}\r\n"));
         let content =
             format!("Content-Type: application/json\r\nContent-Length: {}\r\n", body.len());
         format!("{method} {target} HTTP/1.1\r\nHost: localhost\r\n{request_id}{content}\r\n{body}")

@@ -95,5 +95,5 @@ pub fn begin_table(title: &str) -> bool {
 
 /// The spelling of a value on the command line.
 pub fn argument(value: &impl ValueEnum) -> String {
-    value.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+    value.to_possible_value().map_or_default(|value| value.get_name().to_owned())
 }

@@ -5,7 +5,7 @@
 //! accept what the oracle rejects. It may reject more, but only for the reasons listed in
 //! [`Stricter`].
 
-#![expect(clippy::panic, reason = "a harness over documents of this repository fails by panicking")]
+#![allow(clippy::panic, reason = "a harness over documents of this repository fails by panicking")]
 
 mod body;
 mod compare;

@@ -13,7 +13,7 @@ pub(crate) fn numbers(text: &str) -> Vec<Spelled<'_>> {
     let mut escaped = false;
     let mut start = None;
     let mut found = Vec::new();
-    for (at, byte) in text.bytes().chain([b' ']).enumerate() {
+    for (at, byte) in text.bytes().chain(*b" ").enumerate() {
         let part =
             !inside && (byte.is_ascii_digit() || matches!(byte, b'-' | b'+' | b'.' | b'e' | b'E'));
         match start {

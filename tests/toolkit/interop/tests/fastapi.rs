@@ -1,7 +1,5 @@
 //! A tolerant client gets the same values from a running FastAPI service as direct calls do.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::process::{Command, Stdio};
 use std::time::Duration;
 

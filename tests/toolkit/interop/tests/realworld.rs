@@ -1,8 +1,6 @@
 //! The example `conduit`, compared with RealWorld's OpenAPI document and tested with its Postman
 //! collection.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;

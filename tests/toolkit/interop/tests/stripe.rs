@@ -5,8 +5,6 @@
 //! request ──▶ generated server ──▶ handlers ──▶ generated client ──▶ stripe-mock
 //! ```
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;

@@ -1,8 +1,6 @@
 //! Generated gRPC servers and clients that call each other. The tests with other implementations,
 //! with REST and with validation are in `tests/toolkit/interop`.
 
-#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod abandoned;
 mod backends;
 mod calls;

@@ -1,8 +1,6 @@
 //! Backends that take their types from a tolerant client of an upstream, in the generated code of
 //! `constructs/borrowed`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use axum::body::Body;
 use bundles::operations::{CreateProviderBundleRequest, ListProviderBundlesRequest};
 use bundles::types::{DisplayName, ProviderBundleCreateRequest, Slug};

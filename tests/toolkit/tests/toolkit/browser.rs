@@ -1,8 +1,6 @@
 //! A generated client in Chromium calls a generated server. The two programs are in
 //! `tests/toolkit/browser`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::io::Read;
 use std::path::Path;
 use std::process::{Command, Stdio};

@@ -4,8 +4,6 @@
 //! build script takes more than a minute. That the modules compile is tested in
 //! `generated_crates.rs`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 

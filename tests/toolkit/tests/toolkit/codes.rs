@@ -7,8 +7,6 @@
 //! CustomResourceDefinitions in `codegen/crd/tests/fixtures`. If a document inevitably causes
 //! further diagnostics, its first line lists them: `# also: CP4511`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 

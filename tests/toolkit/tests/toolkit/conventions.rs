@@ -1,7 +1,5 @@
 //! Path parameters with slashes and `x-ms-paths`, in `constructs/conventions.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use axum::http::{Request, Uri};
 use counterpart::Body;
 use counterpart::client::{ErrorKind, TestDouble, Transport};

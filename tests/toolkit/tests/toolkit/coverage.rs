@@ -1,8 +1,6 @@
 //! The errors that the generated server of `constructs/coverage.yaml` records, and the report about
 //! them.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 
 use axum::body::Body;

@@ -1,8 +1,6 @@
 //! Each change of an OpenAPI contract must break hand-written code exactly where the code uses what
 //! changed. Where it may not, `generate` must list it.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 #[path = "../../drift/rows.rs"]
 mod rows;
 

@@ -1,8 +1,6 @@
 //! Errors with codes, in the code of `constructs/errors.yaml`: those that handlers create, those that
 //! the server sends by itself, and the conversions between their enums.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeMap;
 
 use axum::body::{Body, to_bytes};

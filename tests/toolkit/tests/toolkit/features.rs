@@ -1,8 +1,6 @@
 //! Small documents with one OpenAPI feature each: the feature is generated, or a diagnostic names
 //! it.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 
 use counterpart_build::{Build, Layout, Membership, Package, Runtime, Severity};

@@ -1,7 +1,5 @@
 //! Chromium submits the forms of `constructs/forms.html`, with its cookies, to a generated server.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;

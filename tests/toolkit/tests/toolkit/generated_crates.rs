@@ -1,8 +1,6 @@
 //! Generated crates compile without warnings. `cargo xtask soak` also compiles them with only the
 //! feature `client`, and with only `server`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 
 use counterpart_build::diagnostic::render;

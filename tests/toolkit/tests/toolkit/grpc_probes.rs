@@ -1,7 +1,5 @@
 //! Calls that a proxy's defaults would break. [`crate::grpc_proxies`] runs them.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::io::{Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;

@@ -1,8 +1,6 @@
 //! A new gRPC service with Connect, started with its image's variables, loses no call behind the
 //! guide's nginx and Traefik configurations, however long, large or invalid the call is.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};

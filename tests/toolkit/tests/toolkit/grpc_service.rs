@@ -2,8 +2,6 @@
 //! counts its calls, it stops in time without losing one, and its tests notice an unserved service.
 //! The proto has an edition.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::Path;

@@ -7,8 +7,6 @@
 //! Each page gets the crate, the features and the dependencies that `counterpart init` gives it. To
 //! test only some pages, name them: `GUIDE_PAGES=errors,login`.
 
-#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;

@@ -1,7 +1,5 @@
 //! Generated code keeps what the authors of `constructs/habits.yaml` meant.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeSet;
 
 use counterpart::{Events, Json, JsonObject, Lines, decode, encode_to_string};

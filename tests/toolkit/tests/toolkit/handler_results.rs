@@ -1,8 +1,6 @@
 //! The server of `constructs/desk.yaml`: results of handlers, `map_error`, the prelude, and the
 //! requests that it refuses.
 
-#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::error::Error;
 use std::marker::PhantomData;
 use std::sync::Arc;

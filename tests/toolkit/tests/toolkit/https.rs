@@ -1,7 +1,5 @@
 //! Calls over TLS, to a server whose certificate is created by the test.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use axum::serve::Listener;
 use counterpart::client::ReqwestTransport;
 use std::error::Error;

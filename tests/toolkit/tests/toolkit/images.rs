@@ -3,8 +3,6 @@
 //! No container runtime is involved. The tests copy the context and run the Dockerfile's Cargo
 //! command there, in the dev profile so that the workspace's compiled dependencies are reused.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

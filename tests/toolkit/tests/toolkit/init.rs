@@ -3,8 +3,6 @@
 //!
 //! Our own projects are members of one workspace, so that their dependencies are compiled once.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -1,7 +1,5 @@
 //! Forms and multipart bodies that share a schema with JSON, in `constructs/notes.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use axum::http::Request;
 use counterpart::client::Transport;
 use counterpart::{Body, encode_to_string};

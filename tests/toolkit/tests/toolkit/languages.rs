@@ -1,8 +1,6 @@
 //! Each language with each use, outside the repository: `generate`, `generate --check`, `check`,
 //! `publish` and a build script. At the end, one package compiles all generated crates and modules.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::sandbox::Sandbox;
 

@@ -1,7 +1,5 @@
 //! Schemas that refer to each other in a long chain need no more stack than a few do.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 
 use counterpart_build::{Build, Layout};

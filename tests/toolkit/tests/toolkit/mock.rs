@@ -1,8 +1,6 @@
 //! A generated server and a mock receive the same requests, and must reject the same ones with the
 //! same responses.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeSet;
 
 use axum::body::{Body, to_bytes};

@@ -1,8 +1,6 @@
 //! Numbers and characters outside JSON, and long limits, in the generated code of
 //! `constructs/notations.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::sync::{Arc, Mutex};
 
 use axum::body::to_bytes;

@@ -1,8 +1,6 @@
 //! A generated client requests tokens, and a generated server checks their scopes, as
 //! `constructs/oauth.yaml` specifies.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::sync::{Arc, Mutex};
 
 use axum::http::{Request, Response};

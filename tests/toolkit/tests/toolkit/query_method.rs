@@ -1,7 +1,5 @@
 //! The `QUERY` operation in the generated code of `constructs/search.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 

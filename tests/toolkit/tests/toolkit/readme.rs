@@ -3,8 +3,6 @@
 //!
 //! The test writes the files of the pages, runs their commands, and compares the output.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{Runtimes, manifest_table_with};
 use counterpart_test_support::markdown::blocks;

@@ -1,8 +1,6 @@
 //! Calls of a client for `repairs/vendor.yaml`, whose overlay has only the actions that `init`
 //! prints. The command's tests compare the two.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use axum::routing::{post, put};

@@ -1,8 +1,6 @@
 //! `counterpart init` with a proto that has routes: `conform` passes on the service, and a page in
 //! Chromium calls it over REST and gRPC-Web on one port.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,6 @@
 //! A new HTTP service, started with its image's variables, loses no request when it's restarted
 //! behind a load balancer.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,6 @@
 //! rustfmt leaves generated files alone, so that `cargo fmt` and `counterpart generate --check`
 //! agree.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 use std::process::Command;
 

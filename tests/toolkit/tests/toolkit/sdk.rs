@@ -3,8 +3,6 @@
 //!
 //! The packaged crates of this repository stand in for the registry.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::process::{Command, Stdio};
 

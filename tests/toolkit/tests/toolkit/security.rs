@@ -1,8 +1,6 @@
 //! Every shape of `security` in `constructs/security.yaml`, on every side that reads it. Only the
 //! client-only crate has the malformed shapes.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex};

@@ -1,7 +1,5 @@
 //! The requests of a client that was generated from Swagger 2.0.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use axum::body::Bytes;
 use axum::http::Request;
 use counterpart::Body;

@@ -1,7 +1,5 @@
 //! An SDK has a cargo feature for each tag: `constructs/tags.yaml`, and public documents.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -3,8 +3,6 @@
 //! For every operation and every such code, the test removes the code from the operation's list.
 //! Generation must then stop with an error at that operation.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::BTreeSet;
 use std::path::Path;
 

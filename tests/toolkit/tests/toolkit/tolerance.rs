@@ -1,8 +1,6 @@
 //! Tests the responses that tolerant clients and receivers accept, in the generated code of
 //! `constructs/foundry.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
 

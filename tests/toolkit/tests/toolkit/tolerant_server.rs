@@ -1,8 +1,6 @@
 //! Tests the values that the handlers of `constructs/tolerant.yaml` get from a tolerant service and
 //! a strict one.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::convert::Infallible;
 use std::fmt::Write;
 

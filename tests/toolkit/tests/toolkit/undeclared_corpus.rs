@@ -3,8 +3,6 @@
 //!
 //! The types of a few small documents are compiled, or those of the whole corpus in a soak run.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};

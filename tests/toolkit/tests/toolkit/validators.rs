@@ -1,8 +1,6 @@
 //! Two public validators accept the contracts of this repository, as written, as expanded and as
 //! published.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::{Path, PathBuf};
 use std::process::Command;
 

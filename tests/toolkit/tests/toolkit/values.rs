@@ -1,7 +1,5 @@
 //! The types in the generated code of `constructs/values.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use both::operations::{UpdateTaskRequest, UploadBodyMultipart};
 use both::types::{Integers, Names, Rate, Task, TaskPatch, Title};
 use counterpart::{Body, Decimal, decode, encode_to_string};

@@ -1,8 +1,6 @@
 //! The official clients of three vendors call tolerant servers that are generated from the vendors'
 //! documents. The programs are in `tests/toolkit/vendors`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 

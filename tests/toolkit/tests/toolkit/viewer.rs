@@ -1,7 +1,5 @@
 //! The page `/docs` in Chromium.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;

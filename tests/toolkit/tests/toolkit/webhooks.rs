@@ -1,7 +1,5 @@
 //! What is generated for webhooks and callbacks. `generated_crates.rs` compiles and calls it.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime, Sides};

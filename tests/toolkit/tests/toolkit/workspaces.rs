@@ -3,8 +3,6 @@
 //! Compiling the generator for the page's `xtask` would take minutes, so programs of this package
 //! have the same source. Cargo still runs the `xtask` package, which only starts that program.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::Path;
 use std::process::Command;

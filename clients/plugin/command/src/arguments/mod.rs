@@ -525,7 +525,7 @@ fn command() -> clap::Command {
     for (title, names) in GROUPS {
         groups.push_str(&format!("{title}:\n"));
         for subcommand in names.iter().filter_map(|name| command.find_subcommand(name)) {
-            let about = subcommand.get_about().map(ToString::to_string).unwrap_or_default();
+            let about = subcommand.get_about().map_or_default(ToString::to_string);
             groups.push_str(&format!("  {:12} {about}\n", subcommand.get_name()));
         }
         groups.push('\n');

@@ -71,7 +71,7 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
                  clean those up too"
             ));
         }
-        let words = preview.map(|preview| preview.words).unwrap_or_default();
+        let words = preview.map_or_default(|preview| preview.words);
         report_with(session, &format!("applied `{}`", stack.name), &done, &words)
     };
     project

@@ -153,7 +153,7 @@ fn report(session: &Session<'_>, summary: &str, done: &RestoreResult) -> Result<
 
 /// The ID, and the time if the provider has told it.
 pub(super) fn backup_name(item: &BackupItem) -> String {
-    let taken_at = item.taken_at.map(|at| format!(" from {at}")).unwrap_or_default();
+    let taken_at = item.taken_at.map_or_default(|at| format!(" from {at}"));
     format!("`{}`{taken_at}", item.id)
 }
 

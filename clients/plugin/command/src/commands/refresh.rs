@@ -84,7 +84,7 @@ async fn names_all_missing(arguments: &Refresh, search: &Search<'_>, done: &Stac
     }
 
     let preview = Preview::try_read(search.session, search.client, search.record).await;
-    let missing = preview.map(|preview| preview.missing).unwrap_or_default();
+    let missing = preview.map_or_default(|preview| preview.missing);
     let forgotten = done.counts.unwrap_or_default().delete as usize;
     missing.len() >= forgotten.max(1) && missing.iter().all(|resource| allowed.covers(resource))
 }

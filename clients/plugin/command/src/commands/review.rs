@@ -121,7 +121,7 @@ impl Review<'_> {
             record: self.stack.record,
             changes: preview.map(|preview| &preview.changes),
             fingerprint: preview.and_then(|preview| preview.fingerprint.as_deref()),
-            credentials: preview.map(|preview| preview.credentials.as_slice()).unwrap_or_default(),
+            credentials: preview.map_or_default(|preview| preview.credentials.as_slice()),
             risks,
             for_names,
             upgrades_modules: self.upgrades_modules,

@@ -26,7 +26,7 @@ pub(super) async fn warn(project: &Project, session: &Session<'_>, record: &Reco
     let client =
         session.client_for(&[HostRequest::AsApplied, HostRequest::UnappliedEdits, directory], None);
     let response = Box::pin(session.try_read(|| client.plan(request.clone()))).await;
-    for warning in response.map(|response| response.warnings).unwrap_or_default() {
+    for warning in response.map_or_default(|response| response.warnings) {
         session.reporter.note(&format!("warning: {}", warning.message));
     }
 }

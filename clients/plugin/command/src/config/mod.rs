@@ -97,9 +97,8 @@ fn read_root(root: &Node, references: &References, problems: &mut Vec<Problem>) 
 
     let overrides = presets.iter().chain(environments).filter_map(own_settings);
     references.confine(targets.iter().map(|entry| &entry.node).chain(overrides), problems);
-    let warnings = application.map(|entry| look_alikes(&entry.node)).unwrap_or_default();
-    let application =
-        application.map(|entry| read_application(&entry.node, problems)).unwrap_or_default();
+    let warnings = application.map_or_default(|entry| look_alikes(&entry.node));
+    let application = application.map_or_default(|entry| read_application(&entry.node, problems));
     let presets: Vec<Preset<'_>> =
         presets.iter().map(|entry| Preset::read(entry, targets, problems)).collect();
     let project = project.unwrap_or_default();
@@ -263,7 +262,7 @@ impl Shared<'_> {
                 .report(entry.at, format!("{place} uses a preset that isn't defined in `presets`"));
         }
         let inherited = inherited.flatten();
-        let settings = own.or(inherited.map(|preset| preset.settings.clone()).unwrap_or_default());
+        let settings = own.or(inherited.map_or_default(|preset| preset.settings.clone()));
         let target = self.target(settings.target.as_deref());
         if target.is_none() {
             fields.report(entry.at, Self::missing_target(&place, settings.target.as_deref()));

@@ -151,8 +151,7 @@ impl Store {
         match self.0.lock(stack).await {
             Err(busy) if busy.is_busy() => {
                 let running = self.unfinished_changes(stack).await?.pop();
-                let action =
-                    running.map(|entry| format!(" (`{}`)", entry.action)).unwrap_or_default();
+                let action = running.map_or_default(|entry| format!(" (`{}`)", entry.action));
                 Err(StateError::Unavailable(format!("{busy}{action}")))
             }
             locked => Ok(locked?),

@@ -134,7 +134,7 @@ pub(super) struct Decoded {
 impl Record {
     /// The record while `plan` is applied, and after that has failed halfway.
     pub(crate) fn attempt(before: Option<&Self>, mut plan: StoredPlan) -> Self {
-        let mut facts = before.map(|before| before.facts.clone()).unwrap_or_default();
+        let mut facts = before.map_or_default(|before| before.facts.clone());
         if let Some(before) = before {
             plan.state = plan.state.or_else(|| before.plan.state.clone());
             if !facts.is_destroyed {

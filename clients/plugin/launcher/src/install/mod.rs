@@ -284,8 +284,7 @@ fn commit(
                 });
             }
         };
-        let changes =
-            old.filter(|old| **old != entry).map(|old| compare(old, &entry)).unwrap_or_default();
+        let changes = old.filter(|old| **old != entry).map_or_default(|old| compare(old, &entry));
         if let Some(Opened { release, program }) = own {
             launcher.store().write(&id, &program.digest.into(), release)?;
         }

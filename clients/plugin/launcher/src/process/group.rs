@@ -95,7 +95,7 @@ fn read_proc() -> Vec<Entry> {
 fn run_ps() -> Vec<Entry> {
     let output =
         Command::new("/bin/ps").args(["-A", "-o", "pid=", "-o", "pgid=", "-o", "stat="]).output();
-    output.map(|output| parse_ps(&String::from_utf8_lossy(&output.stdout))).unwrap_or_default()
+    output.map_or_default(|output| parse_ps(&String::from_utf8_lossy(&output.stdout)))
 }
 
 fn parse_ps(table: &str) -> Vec<Entry> {

@@ -155,6 +155,6 @@ impl Store {
 fn describe(entry: &Entry, author: Option<&Author>) -> String {
     let time = humantime::format_rfc3339_seconds(entry.begun_at.min(UNIX_EPOCH + LAST_TIME));
     let work = format!("{} {}", entry.action, printable(&entry.detail, 100));
-    let author = author.map(|author| format!(", by {author}")).unwrap_or_default();
+    let author = author.map_or_default(|author| format!(", by {author}"));
     format!("  {time} {}{author}", work.trim_end())
 }

@@ -26,8 +26,8 @@ use crate::settings::{Settings, UsageError, sdk};
 /// itself.
 const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
 
-/// The `rust-version` of the runtime `counterpart`, and so of crates from OpenAPI.
-const OLDEST_RUST: &str = "1.88";
+/// The `rust-version` that the generator shares with the runtimes, and so with generated crates.
+const OLDEST_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
 
 impl Generation {
     /// Returns notes on what to do or know before publishing the crate. The list is empty unless

@@ -9,7 +9,7 @@ const MAX_FEATURES: usize = 300;
 
 pub(super) fn publishing_notes(manifest: &toml::Table) -> Vec<String> {
     let package = manifest.get("package").filter(|package| allows_crates_io(package));
-    let mut notes = package.map(crates_io_notes).unwrap_or_default();
+    let mut notes = package.map_or_default(crates_io_notes);
     let features = manifest.get("features").and_then(Value::as_table).map_or(0, toml::Table::len);
     if package.is_some() && features > MAX_FEATURES {
         notes.push(format!(

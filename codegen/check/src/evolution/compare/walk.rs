@@ -257,8 +257,8 @@ impl<'c, 'g> Walk<'c, 'g> {
     /// Compares the nodes of one part pair by pair where the pairs are clear. The others were added
     /// or removed.
     fn part(&mut self, part: &Part, holders: [NodeId; 2], location: &Location) {
-        let [old, new] = holders
-            .map(|node| self.node(node).parts.get(part).map(Vec::as_slice).unwrap_or_default());
+        let [old, new] =
+            holders.map(|node| self.node(node).parts.get(part).map_or_default(Vec::as_slice));
         let classes = &self.comparison.classes;
         let on_wire = &self.comparison.on_wire;
         let are_equal =

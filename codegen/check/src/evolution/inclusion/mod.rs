@@ -40,12 +40,8 @@ impl<'c> Values<'c> {
         if matches!(union.role, Role::Definition { has_selector: true, .. }) {
             return part.is_variant();
         }
-        let variants = union
-            .parts
-            .get(part)
-            .filter(|_| *part == Part::OneOf)
-            .map(Vec::as_slice)
-            .unwrap_or_default();
+        let variants =
+            union.parts.get(part).filter(|_| *part == Part::OneOf).map_or_default(Vec::as_slice);
         variants.len() > MOST_VARIANTS
             || variants
                 .iter()

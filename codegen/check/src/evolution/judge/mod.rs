@@ -169,7 +169,7 @@ impl Trial<'_> {
     fn operation(&mut self, old: &Operation<'_>, new: &Operation<'_>, indices: [usize; 2]) {
         let graph = self.comparison.graph;
         let node = graph.node(new.node);
-        let indices = Some(indices).filter(|_| !node.has(Topic::Webhook));
+        let indices = (!node.has(Topic::Webhook)).then_some(indices);
         let subject =
             Subject::new(graph, new, indices, scope(graph.node(old.node), self.old_remainder));
         if let Some((from, to)) = moved(old, new) {

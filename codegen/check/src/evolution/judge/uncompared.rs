@@ -274,9 +274,9 @@ impl<'d> Comparison<'d> {
             self.outwards(difference).map(|pair| &*pair.latest().key).collect();
         keys.reverse();
         let sentence = format!("{sentence} behind an ignored reference or in a skipped operation");
-        let [old, new] = self.values(&difference).map(|value| {
-            value.map(|value| value.hash.unwrap_or_default().to_string()).unwrap_or_default()
-        });
+        let [old, new] = self
+            .values(&difference)
+            .map(|value| value.map_or_default(|value| value.hash.unwrap_or_default().to_string()));
 
         let operations = self.operations(difference);
         let mut change = Change::new(&rules::NOT_JUDGED, keys.join(", "), sentence)

@@ -106,12 +106,8 @@ impl<'c> Builder<'c, '_> {
             wait_ms,
         } = work;
         let mut node = Node { role: Role::Protocol, ..Node::default() };
-        let poll = self
-            .contract
-            .operations
-            .get(*poll)
-            .map(|poll| poll.names.wire.as_str())
-            .unwrap_or_default();
+        let poll =
+            self.contract.operations.get(*poll).map_or_default(|poll| poll.names.wire.as_str());
         node.value("status of the first response", Some(status));
         node.value("property with the id", Some(format!("`{}`", id.wire)));
         node.value("operation that reports the state", Some(format!("`{poll}`")));

@@ -40,7 +40,7 @@ pub(crate) fn document(document: &Literal, fails: &dyn Fn(&Literal) -> bool) -> 
                 small = fewer;
             }
         }
-        let inner = small.at(&place).map(names).unwrap_or_default();
+        let inner = small.at(&place).map_or_default(names);
         open.extend(inner.into_iter().map(|name| [place.clone(), vec![name]].concat()));
     }
     small

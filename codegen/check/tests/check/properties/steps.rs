@@ -190,7 +190,7 @@ fn move_in_place(document: &mut Literal, random: &mut Random) {
 /// Returns true if a discriminator, the schema's own or that of a schema it extends, has the
 /// schema's name as a value.
 fn selects_by_name(document: &Literal, schema: &Literal) -> bool {
-    let parents = schema.get("allOf").map(references).unwrap_or_default();
+    let parents = schema.get("allOf").map_or_default(references);
     let parents = parents.iter().filter_map(|parent| document.at(parent));
     parents.chain([schema]).any(|schema| schema.get("discriminator").is_some())
 }

@@ -150,7 +150,7 @@ fn unserved_service(implementor: &Implementor<'_>, file: Option<&Path>) -> Diagn
     let service = implementor.service;
     let Service { name, module, constructor, .. } = service;
     let api = &implementor.package.api;
-    let place = file.map(|file| format!(" in `{}`", shown(file))).unwrap_or_default();
+    let place = file.map_or_default(|file| format!(" in `{}`", shown(file)));
 
     let message = format!("`{name}` has handlers, but isn't added to a server");
     let warning = Diagnostic::warning(codes::proto::UNSERVED_SERVICE, message)

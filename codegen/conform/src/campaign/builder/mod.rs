@@ -150,7 +150,7 @@ impl<'c> RequestBuilder<'c> {
     ) {
         let baseline = known.baseline(at);
         let renews_all = baseline.is_some_and(|baseline| baseline.renewal >= Renewal::Texts);
-        let recipe = baseline.map(|baseline| baseline.recipe).unwrap_or_default();
+        let recipe = baseline.map_or_default(|baseline| baseline.recipe);
 
         let keys = known.key_names(known.operations[at].target.path.as_ref());
 

@@ -305,8 +305,7 @@ impl<'d> Search<'d, '_> {
 
     fn visit_object(&mut self, position: &Position<'d>, properties: &Map<String, Value>) {
         let known = self.known;
-        let declared =
-            position.ty.map(|ty| known.contract.types.members_of(ty)).unwrap_or_default();
+        let declared = position.ty.map_or_default(|ty| known.contract.types.members_of(ty));
 
         // `{"type": "notes", "id": "1"}`, as in JSON:API
         let tag = properties.get("type").and_then(Value::as_str);

@@ -52,7 +52,7 @@ impl<'w> Plan<'w> {
         let origin = schema.or(examples).unwrap_or(node);
         let mut content = Object::default();
         for media_type in media_types {
-            let mut medium = schema.map(|schema| with_schema(schema, node)).unwrap_or_default();
+            let mut medium = schema.map_or_default(|schema| with_schema(schema, node));
             if let Some(example) = examples.and_then(|examples| examples.get(media_type)) {
                 medium.push("example", example, Value::Original(example));
             }

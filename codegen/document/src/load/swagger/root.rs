@@ -58,15 +58,12 @@ impl<'w> Plan<'w> {
                 });
             }
             section.append(
-                written
-                    .and_then(|written| written.get(new))
-                    .map(Object::copy_of)
-                    .unwrap_or_default(),
+                written.and_then(|written| written.get(new)).map_or_default(Object::copy_of),
             );
             components.push_object(new, origin, section);
             converted.remove(&[old]);
         }
-        components.append(written.map(Object::copy_of).unwrap_or_default());
+        components.append(written.map_or_default(Object::copy_of));
         converted.remove(&["components"]);
         converted.push_object("components", written.unwrap_or(document), components);
         converted

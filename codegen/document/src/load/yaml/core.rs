@@ -88,7 +88,7 @@ fn decimal(text: &str) -> Option<Cow<'_, str>> {
         Some("") => ".0".to_owned(),
         Some(fraction) => format!(".{fraction}"),
     };
-    let exponent = exponent.map(|exponent| format!("e{exponent}")).unwrap_or_default();
+    let exponent = exponent.map_or_default(|exponent| format!("e{exponent}"));
     Some(Cow::Owned(format!("{sign}{whole}{fraction}{exponent}")))
 }
 

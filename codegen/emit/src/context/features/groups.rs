@@ -40,7 +40,7 @@ impl<T> Grouping<T> {
         let mut groups = Vec::new();
         let mut modules = ModuleNames::default();
         for (condition, items) in by_condition {
-            let first = items.first().map(self.name).unwrap_or_default();
+            let first = items.first().map_or_default(self.name);
             let wanted = module_name(condition, first);
             for items in self.chunks(items) {
                 groups.push(Group { module: modules.claim(&wanted), condition, items });

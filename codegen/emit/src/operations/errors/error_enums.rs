@@ -17,9 +17,8 @@ pub(crate) fn declare_errors(operation: &Operation, scope: &mut Scope<'_>) -> Ve
     let names = &operation.names;
     let entries: Vec<Entry> =
         operation.errors.iter().map(|case| error_entry(&names.stem, case, scope)).collect();
-    let by = discriminator(operation, scope)
-        .map(|name| format!(" by {}", string(&name)))
-        .unwrap_or_default();
+    let by =
+        discriminator(operation, scope).map_or_default(|name| format!(" by {}", string(&name)));
     let bodies = problem_bodies(operation, scope).into_iter();
     let mut clauses: Vec<String> =
         bodies.map(|(rust, id)| format!("body {rust}({});", scope.named(id))).collect();

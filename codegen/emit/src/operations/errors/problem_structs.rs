@@ -109,20 +109,13 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
     let says = message_member(problem);
     let shows = explanation(problem)
         .filter(|member| says.is_none_or(|says| says.name.wire != member.name.wire));
-    head.push_str(&says.map(|member| format!(" says {}", member.name.rust)).unwrap_or_default());
-    head.push_str(&shows.map(|member| format!(" shows {}", member.name.rust)).unwrap_or_default());
+    head.push_str(&says.map_or_default(|member| format!(" says {}", member.name.rust)));
+    head.push_str(&shows.map_or_default(|member| format!(" shows {}", member.name.rust)));
     head.push_str(
-        &problem
-            .retry
-            .as_ref()
-            .map(|retry| format!(", retry {}", self::retry(retry)))
-            .unwrap_or_default(),
+        &problem.retry.as_ref().map_or_default(|retry| format!(", retry {}", self::retry(retry))),
     );
     head.push_str(
-        &problem
-            .effect
-            .map(|effect| format!(", effect {}", self::effect(effect)))
-            .unwrap_or_default(),
+        &problem.effect.map_or_default(|effect| format!(", effect {}", self::effect(effect))),
     );
     let mut entries = Vec::new();
     for member in &problem.members {
@@ -189,11 +182,8 @@ fn retry(retry: &Retry) -> String {
         RetryWhen::SameRequest => "same_request()",
         RetryWhen::FreshRead => "fresh_read()",
     };
-    let after = retry
-        .after_ms
-        .map(|after| format!(".after({})", integer(after.into())))
-        .unwrap_or_default();
-    let most = retry.at_most.map(|most| format!(".at_most({most})")).unwrap_or_default();
+    let after = retry.after_ms.map_or_default(|after| format!(".after({})", integer(after.into())));
+    let most = retry.at_most.map_or_default(|most| format!(".at_most({most})"));
     format!("{when}{after}{most}")
 }
 

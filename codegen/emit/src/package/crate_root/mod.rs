@@ -40,7 +40,7 @@ impl RootAttributes {
     }
 
     fn text(self, package: &str, root: &File) -> String {
-        let mut text = self.recursion_limit.map(|limit| format!("{limit}\n")).unwrap_or_default();
+        let mut text = self.recursion_limit.map_or_default(|limit| format!("{limit}\n"));
         let mut allow = |lints: &str, source: &str| {
             text += &format!("#![allow({lints}, reason = \"names come from the {source}\")]\n");
         };

@@ -27,8 +27,8 @@ impl Paragraphs {
     /// Creates a comment from the summary and the description in the contract.
     pub(crate) fn of(docs: &Docs) -> Self {
         let mut paragraphs = Self::default();
-        let summary = docs.summary.as_deref().map(str::trim).unwrap_or_default();
-        let description = docs.description.as_deref().map(str::trim).unwrap_or_default();
+        let summary = docs.summary.as_deref().map_or_default(str::trim);
+        let description = docs.description.as_deref().map_or_default(str::trim);
         paragraphs.markdown(summary);
         if description != summary {
             paragraphs.markdown(description);

@@ -40,7 +40,7 @@ fn print_error(error: &DeclaredError, sheet: &mut Sheet) {
     let status = error.status.rust;
     // Without a fixed message, the constructor takes one as a parameter.
     let message = error.message.as_deref().map_or_else(|| "message".to_owned(), string);
-    let with_detail = detail_type(error).map(|ty| format!(" with {ty}")).unwrap_or_default();
+    let with_detail = detail_type(error).map_or_default(|ty| format!(" with {ty}"));
 
     sheet.blank();
     template!(

@@ -20,8 +20,7 @@ pub(super) fn content<'a>(
         // The document describes no parts, so callers send and receive the whole body.
         return Ok(Content::Bytes);
     }
-    let properties =
-        medium.node.get("schema").map(|schema| lowering.properties(schema)).unwrap_or_default();
+    let properties = medium.node.get("schema").map_or_default(|schema| lowering.properties(schema));
     let names: Vec<&str> = properties.iter().map(|property| property.name).collect();
     let listing = medium.node.get("schema").map(|schema| parts::listing(lowering, schema, &names));
     let listing = listing.unwrap_or_default();

@@ -31,8 +31,7 @@ pub(in super::super) fn answers<'a>(
     prepared: &mut Prepared<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Vec<FaultAnswer> {
-    let own =
-        draft.notation.as_ref().map(|notation| notation.faults.as_slice()).unwrap_or_default();
+    let own = draft.notation.as_ref().map_or_default(|notation| notation.faults.as_slice());
     unknown_parameters(draft, own, diagnostics);
     let mut answers = Vec::new();
     for raised in raised(&draft.operation, known.types) {

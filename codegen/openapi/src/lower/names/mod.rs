@@ -123,7 +123,7 @@ impl Naming {
         published: Option<&counterpart_model::Contract>,
     ) -> counterpart_diagnostic::Diagnostics {
         let _whole_words = WholeWords::keep(&self.words);
-        let published = published.map(|earlier| earlier.problems.as_slice()).unwrap_or_default();
+        let published = published.map_or_default(|earlier| earlier.problems.as_slice());
         super::problem::naming::numbered(&contract.problems, published)
     }
 }

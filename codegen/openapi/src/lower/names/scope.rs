@@ -104,11 +104,8 @@ impl Scope {
             claims.iter().zip(&mut names).filter(|(_, name)| name.is_none()).collect();
         nameless.sort_by_key(|(claim, _)| claim.order());
         for (claim, name) in nameless {
-            let plainest = claim
-                .spellings()
-                .first()
-                .map(|spelling| self.unreserved(spelling))
-                .unwrap_or_default();
+            let plainest =
+                claim.spellings().first().map_or_default(|spelling| self.unreserved(spelling));
             let number = next.entry(plainest.clone()).or_insert(1);
             *name = Some(loop {
                 let candidate =

@@ -63,7 +63,7 @@ pub(super) fn lower<'a>(
     pending.long_running =
         node.get("operation").and_then(|node| long_running::read(lowering, node, operation));
     pending.rejects =
-        node.get("reject").map(|node| reject::read(lowering, node, operation)).unwrap_or_default();
+        node.get("reject").map_or_default(|node| reject::read(lowering, node, operation));
     operation.policy.defer_constraints =
         node.get("defer").is_some_and(|node| defer(lowering, node, operation));
     operation.policy.body_limit = body_limit;

@@ -205,13 +205,9 @@ pub(in super::super) fn cases<'a>(
     notation: Option<&OperationNotation<'a>>,
     errors: &mut Vec<ErrorCase>,
 ) {
-    let everywhere = lowering
-        .notation
-        .registry
-        .as_ref()
-        .map(|registry| registry.everywhere.clone())
-        .unwrap_or_default();
-    let own = notation.map(|notation| notation.problems.clone()).unwrap_or_default();
+    let everywhere =
+        lowering.notation.registry.as_ref().map_or_default(|registry| registry.everywhere.clone());
+    let own = notation.map_or_default(|notation| notation.problems.clone());
     for (code, at) in everywhere {
         if let Some(id) = find(lowering, code, at) {
             let at = site.operation;

@@ -63,7 +63,7 @@ fn several_media(lowering: &mut Lowering<'_>, answer: &Answer<'_>, name: &str) {
 }
 
 fn case(lowering: &Lowering<'_>, answer: &Answer<'_>, id: ProblemId) -> ErrorCase {
-    let docs = lowering.problems.get(id).map(|problem| problem.docs.clone()).unwrap_or_default();
+    let docs = lowering.problems.get(id).map_or_default(|problem| problem.docs.clone());
     ErrorCase {
         // Gets its name when all problems are known.
         rust: String::new(),
@@ -89,8 +89,7 @@ fn pinned<'a>(
     let mut ids: Vec<ProblemId> = Vec::new();
     for variant in variants {
         let Some(body) = body(lowering, &variant, &answer.hint) else { return Ok(None) };
-        let docs =
-            variant.schemas.last().map(|schema| lowering.schema_docs(*schema)).unwrap_or_default();
+        let docs = variant.schemas.last().map_or_default(|schema| lowering.schema_docs(*schema));
         for code in &variant.codes {
             let facts = Facts {
                 discriminator,

@@ -271,7 +271,7 @@ impl<'a> SchemaReader<'a> {
         let others = "!@.type && !@['$ref'] && !@.allOf && !@.anyOf && !@.oneOf";
         let all = format!("$..[?@.format == '{format}' && {others}]");
         let action = overlay::update_at(&all, &format!("{{ type: {ty} }}"));
-        let action = Some(action).filter(|_| node.source() == self.root.source());
+        let action = (node.source() == self.root.source()).then_some(action);
         let message = format!("`format: {format}` has no `type`, so the number becomes `Json`");
         let warning = Diagnostic::warning(lint::UNTYPED_NUMBER, message)
             .at(node.place(), "this schema accepts any value")

@@ -63,10 +63,7 @@ pub(super) fn read<'a>(lowering: &mut Lowering<'a>) -> Notation<'a> {
     Notation {
         registry,
         discriminator,
-        outside: node
-            .get("outside")
-            .map(|node| faults::outside(lowering, node))
-            .unwrap_or_default(),
+        outside: node.get("outside").map_or_default(|node| faults::outside(lowering, node)),
         faults: node.get("faults").map(|node| faults::read(lowering, node)),
         order: node.get("order").map(|node| phase_order::order(lowering, node)),
         violations: node.get("violations").and_then(|node| violations(lowering, node)),
@@ -146,7 +143,7 @@ pub(super) fn read_operation<'a>(
     operation: Node<'a>,
 ) -> Option<OperationNotation<'a>> {
     let node = lowering.x_object(operation.get(EXTENSION)?, OPERATION)?;
-    let problems = node.get("problems").map(|node| lowering.x_texts(node)).unwrap_or_default();
-    let faults = node.get("faults").map(|node| faults::read(lowering, node)).unwrap_or_default();
+    let problems = node.get("problems").map_or_default(|node| lowering.x_texts(node));
+    let faults = node.get("faults").map_or_default(|node| faults::read(lowering, node));
     Some(OperationNotation { node, problems, faults })
 }

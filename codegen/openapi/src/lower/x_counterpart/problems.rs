@@ -71,7 +71,7 @@ pub(super) fn read<'a>(
     let discriminator = text("discriminator");
     let media_type = text("media-type").unwrap_or("application/problem+json");
     let type_base = text("type-base");
-    let everywhere = node.get("everywhere").map(|node| lowering.x_texts(node)).unwrap_or_default();
+    let everywhere = node.get("everywhere").map_or_default(|node| lowering.x_texts(node));
     let Some(codes) = node.get("codes").and_then(|codes| lowering.x_map(codes)) else {
         return Some((None, discriminator));
     };
@@ -103,8 +103,8 @@ fn code<'a>(lowering: &mut Lowering<'a>, code: &'a str, node: Node<'a>) -> Optio
         title,
         means,
         schema: object.get("schema"),
-        members: object.get("members").map(|node| members(lowering, node)).unwrap_or_default(),
-        headers: object.get("headers").map(|node| headers(lowering, node)).unwrap_or_default(),
+        members: object.get("members").map_or_default(|node| members(lowering, node)),
+        headers: object.get("headers").map_or_default(|node| headers(lowering, node)),
         retry: object.get("retry").and_then(|node| retry(lowering, node)),
         effect: lowering.x_choice(object, "effect", &["none", "partial", "unknown"]).map(
             |effect| match effect {

@@ -100,8 +100,7 @@ fn errors(contract: &Contract, operation: &Operation, out: &mut String) {
         headers(contract, fields, out);
     }
     for fault in &operation.faults {
-        let parameter =
-            fault.parameter.as_deref().map(|name| format!(" {name}")).unwrap_or_default();
+        let parameter = fault.parameter.as_deref().map_or_default(|name| format!(" {name}"));
         let _ = writeln!(out, "  fault {:?}{parameter} -> #{}", fault.fault, fault.answer.0);
     }
 }
@@ -205,8 +204,7 @@ fn media(contract: &Contract, media: &Media) -> String {
                     )
                 })
                 .collect();
-            let others =
-                others.as_ref().map(|others| format!(" *: {}", kind(others))).unwrap_or_default();
+            let others = others.as_ref().map_or_default(|others| format!(" *: {}", kind(others)));
             format!("form {} {{{}{others}}}", ty(contract, inner), fields.join(", "))
         }
         Content::Xml { ty: inner, xml } => format!("xml {} {}", ty(contract, inner), elements(xml)),

@@ -22,7 +22,7 @@ pub(crate) fn ty(contract: &Contract, ty: &Type) -> String {
                 .format
                 .map_or_else(|| "text".to_owned(), |format| format!("{format:?}").to_lowercase());
             if text.min_length.is_some() || text.max_length.is_some() {
-                let end = |end: Option<u64>| end.map(|end| end.to_string()).unwrap_or_default();
+                let end = |end: Option<u64>| end.map_or_default(|end| end.to_string());
                 let _ = write!(out, "({}..{})", end(text.min_length), end(text.max_length));
             }
             out.push_str(if text.trim { " trim" } else { "" });

@@ -185,9 +185,7 @@ fn random_file(fields: &[Field], random: &mut Random) -> String {
     let edition = random.one_of(&["2023", "2024"]);
     let extensions = if random.percent(5) { "extensions 100 to 200;" } else { "" };
     let mut option = |percent, name, values: &[&str]| {
-        feature(random, percent, name, values)
-            .map(|text| format!("option {text};"))
-            .unwrap_or_default()
+        feature(random, percent, name, values).map_or_default(|text| format!("option {text};"))
     };
     let [of_file, top, nested] = [(); 3].map(|()| option(20, "enum_type", &["OPEN", "CLOSED"]));
     let of_file = of_file

@@ -24,8 +24,7 @@ pub trait Declared: Sized {
         let mut problem = self.into_problem();
         if let Some(reason) = Self::IDENTITY.reason {
             // A handler can add an `ErrorInfo` for the sake of its metadata.
-            let metadata =
-                problem.find_detail::<ErrorInfo>().map(|info| info.metadata).unwrap_or_default();
+            let metadata = problem.find_detail::<ErrorInfo>().map_or_default(|info| info.metadata);
             let domain = Self::IDENTITY.domain.unwrap_or_default().to_owned();
             problem = problem.led_by(
                 ErrorInfo::NAME,

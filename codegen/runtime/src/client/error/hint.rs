@@ -113,7 +113,7 @@ fn repair_command(call: RepairedCall<'_>) -> Option<String> {
     // A webhook has no path, and `conform` doesn't call it.
     let path = spec.path.split('?').next().filter(|path| path.starts_with('/'))?;
     let operation = quoted(&format!("{} {path}", spec.method));
-    let suffix = contract.map(|contract| format!("-{contract}")).unwrap_or_default();
+    let suffix = contract.map_or_default(|contract| format!("-{contract}"));
     let suffix = suffix.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-");
     Some(format!(
         "to repair the document, run `counterpart conform {server} --write-overlay \

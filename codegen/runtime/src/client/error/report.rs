@@ -230,6 +230,6 @@ impl Report {
 /// Every other part of the base URL can contain a password or a key.
 pub(super) fn origin(transport: &dyn Transport) -> Option<String> {
     let url = transport.base_url()?;
-    let port = url.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
+    let port = url.port_u16().map_or_default(|port| format!(":{port}"));
     Some(format!("{}://{}{port}", url.scheme_str()?, url.host()?))
 }

@@ -31,7 +31,7 @@ pub(super) fn decompressed(response: http::Response<Body>) -> http::Response<Bod
 /// A body that doesn't start like gzip is passed on unchanged, since some proxies decompress a
 /// response and leave its label.
 pub(super) fn decompress(headers: &mut HeaderMap, body: Body) -> Body {
-    let coding = headers.get(CONTENT_ENCODING).map(HeaderValue::as_bytes).unwrap_or_default();
+    let coding = headers.get(CONTENT_ENCODING).map_or_default(HeaderValue::as_bytes);
     if !coding.eq_ignore_ascii_case(b"gzip") && !coding.eq_ignore_ascii_case(b"x-gzip") {
         return body;
     }

@@ -223,7 +223,7 @@ fn login(base: &Url) -> Option<HeaderValue> {
 
 fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
     build_client(platform::default_builder(base)).map_err(|error| {
-        let cause = error.source().map(|cause| format!(": {cause}")).unwrap_or_default();
+        let cause = error.source().map_or_default(|cause| format!(": {cause}"));
         format!("the HTTP client cannot be created{cause}")
     })
 }

@@ -232,7 +232,7 @@ impl Tape<'_> {
             pointer += &if object == 1 { step(&self.str(child)) } else { step(&index.to_string()) };
             at = child + object;
         }
-        pointer + &member.map(step).unwrap_or_default()
+        pointer + &member.map_or_default(step)
     }
 
     /// If only constraints are violated, takes the violations and clears the record.
@@ -284,7 +284,7 @@ impl Placing<'_, '_> {
         let end = self.tape.after(node);
         // violations of a name precede those of the value, and have the same position
         while let Some(note) = self.left.next_if(|note| note.node <= node) {
-            let member = note.member.as_deref().map(step).unwrap_or_default();
+            let member = note.member.as_deref().map_or_default(step);
             let violation = Violation {
                 pointer: format!("{pointer}{member}"),
                 message: note.message,

@@ -49,7 +49,7 @@ impl Caller {
     /// Attaches a value, such as a tenant or a set of roles. Only one value of each type is stored.
     #[must_use]
     pub fn with<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
-        let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
+        let mut inner = self.0.map_or_default(Arc::unwrap_or_clone);
         inner.more.insert(value);
         Self(Some(Arc::new(inner)))
     }
@@ -67,7 +67,7 @@ impl Caller {
     /// server logs an explanation.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
-        let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
+        let mut inner = self.0.map_or_default(Arc::unwrap_or_clone);
         inner
             .scopes
             .get_or_insert_default()

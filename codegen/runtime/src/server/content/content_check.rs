@@ -109,8 +109,7 @@ fn violations_of_kind(
     let Some(DecodeError::Invalid(invalid)) = &faults.content else { return None };
     let is_same_response =
         operation.response_for(Fault::Shape) == operation.response_for(Fault::Constraint);
-    let (violations, more) =
-        RequestViolation::all(invalid, Some(kind).filter(|_| !is_same_response));
+    let (violations, more) = RequestViolation::all(invalid, (!is_same_response).then_some(kind));
     (!violations.is_empty())
         .then(|| Rejection::invalid(RejectionKind::Fault(fault), (violations, more)))
 }

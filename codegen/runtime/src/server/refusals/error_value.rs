@@ -54,7 +54,7 @@ impl ErrorValue<'_> {
             Source::Object(members) => self.write_members(w, members),
             Source::Pointer => self.violation.map_or("", |violation| &violation.pointer).encode(w),
             Source::Place => {
-                self.violation.map(RequestViolation::steps).unwrap_or_default().encode(w);
+                self.violation.map_or_default(RequestViolation::steps).encode(w);
             }
             Source::Violations(Form::Joined) => self.rejection.detail().encode(w),
             Source::Violations(Form::Sentences) => self.rejection.sentences().encode(w),

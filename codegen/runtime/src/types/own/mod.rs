@@ -120,8 +120,7 @@ impl<T, V: View<T>> View<Vec<T>> for Vec<V> {
         T: 'v;
 
     fn view(items: &Vec<T>) -> Self::Encoded<'_> {
-        // Rust 1.88 cannot prove the lifetimes without the closure.
-        items.iter().map(|item| V::view(item)).collect()
+        items.iter().map(V::view).collect()
     }
 }
 

@@ -68,7 +68,7 @@ impl Address {
         let segments: Vec<_> =
             path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
         let path = segments.join("/");
-        let query = query.map(|query| format!("?{query}")).unwrap_or_default();
+        let query = query.map_or_default(|query| format!("?{query}"));
         let target = PathAndQuery::try_from(format!("{}/{path}{query}", self.path))?;
         Uri::builder()
             .scheme(self.scheme.clone())

@@ -39,7 +39,7 @@ async fn serve(settings: Settings) -> Result<(), CommandError> {
         return Ok(());
     };
     let server = started?;
-    print(&format!("listening on http://{}\n", server.address()))?;
+    _ = print(&format!("listening on http://{}\n", server.address()))?;
     while signals.next().await != Signal::Stop {}
     server.stop().await;
     Ok(())

@@ -143,7 +143,7 @@ impl Enabled {
             }
             state => state,
         };
-        let declared = self.listing.as_ref().map(declared_claims).unwrap_or_default();
+        let declared = self.listing.as_ref().map_or_default(declared_claims);
         let claims =
             Claims { declared, exported, decided: &self.binding.spec.permission_claims }.report();
         let reminder = reminder(&claims.undecided).filter(|_| state == State::Enabled);

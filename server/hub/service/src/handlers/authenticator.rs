@@ -53,8 +53,7 @@ impl Handlers {
         let mut user = self.verifier.verify_request(bearer.as_ref()).await?;
         let name = self.user_names.name(&user.claims).map_err(Unauthenticated::new)?;
         user.caller = Caller::new(user.caller.kind(), name);
-        let groups =
-            user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();
+        let groups = user.claims.get(&self.groups_claim).map_or_default(Groups::from_claim);
         Ok(user.caller.with(groups))
     }
 }

@@ -52,7 +52,7 @@ async fn a_full_last_page_has_no_cursor() {
         world.bundle(slug).await;
     }
     assert_eq!(pages(&world, "ada", "/v1/provider-bundles", "slug").await, [["a", "b"]]);
-    assert!(pages(&world, "ada", "/v1/clouds", "slug").await == [Vec::<String>::new()]);
+    assert_eq!(pages(&world, "ada", "/v1/clouds", "slug").await, [Vec::<String>::new()]);
 }
 
 #[tokio::test]

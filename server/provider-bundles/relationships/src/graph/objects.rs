@@ -106,10 +106,7 @@ impl Objects {
     }
 
     pub(super) fn take_rows(&mut self, key: Key) -> Vec<(u32, Row)> {
-        self.all
-            .get_mut(key as usize)
-            .map(|stored| std::mem::take(&mut stored.rows))
-            .unwrap_or_default()
+        self.all.get_mut(key as usize).map_or_default(|stored| std::mem::take(&mut stored.rows))
     }
 
     /// Removes a reference. The last one removes the object, so that its number can be assigned

@@ -163,7 +163,7 @@ fn report(verdict: Result<String, Unsound>) -> CommandResult {
         Err(unsound @ Unsound::Broken { .. }) => (format!("{unsound}\n"), 1),
         Err(unsound @ Unsound::Unreadable(_)) => (format!("{unsound}\n"), 2),
     };
-    print(&text)?;
+    _ = print(&text)?;
     Ok(ExitCode::from(code))
 }
 
@@ -181,7 +181,7 @@ async fn export(store: Database) -> CommandResult {
         let Some(last) = rows.last() else { return Ok(ExitCode::SUCCESS) };
         after = last.sequence;
         let lines: Vec<_> = rows.iter().map(|row| to_json(row).to_string() + "\n").collect();
-        print(&lines.concat())?;
+        _ = print(&lines.concat())?;
     }
 }
 

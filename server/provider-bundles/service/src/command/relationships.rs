@@ -236,7 +236,7 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
             }
             let lines: Vec<_> =
                 revoked.iter().map(|relationship| format!("revoked: {relationship}\n")).collect();
-            print(&lines.concat())?;
+            _ = print(&lines.concat())?;
             all_revoked.extend(revoked);
         }
 

@@ -28,7 +28,7 @@ async fn serve(settings: Settings) -> Result<(), CommandError> {
         return Ok(());
     };
     let server = started?;
-    print(&format!("listening on http://{}\n", server.address()))?;
+    _ = print(&format!("listening on http://{}\n", server.address()))?;
     loop {
         match signals.next().await {
             Signal::Hangup => server.reload_relationships().await,

@@ -58,7 +58,7 @@ pub(super) fn compare(Flags { database, spicedb }: Flags) -> CommandResult {
     let options = required_options(spicedb)?;
     read_database(database, async |store| {
         let comparison = client(&options, &store).await?.compare().await?;
-        print(&describe(&comparison, Revocations::Undecided))?;
+        _ = print(&describe(&comparison, Revocations::Undecided))?;
         Ok(if comparison.has_differences() { ExitCode::from(DIFFERENT) } else { ExitCode::SUCCESS })
     })
 }
@@ -80,7 +80,7 @@ pub(super) fn take_over(flags: TakeOverFlags) -> CommandResult {
         require_latest_schema(store).await?;
         let spicedb = client(&options, store).await?;
         let comparison = spicedb.compare().await?;
-        print(&describe(&comparison, revocations))?;
+        _ = print(&describe(&comparison, revocations))?;
         if !comparison.has_differences() {
             return Ok(ExitCode::SUCCESS);
         }

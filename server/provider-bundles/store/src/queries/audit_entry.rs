@@ -5,8 +5,7 @@ use counterpart::server::{AuditEntry, AuditOutcome};
 
 impl From<AuditEntry> for AuditRow {
     fn from(entry: AuditEntry) -> Self {
-        let names =
-            |name: &str| entry.context.get(name).map(|names| names.items()).unwrap_or_default();
+        let names = |name: &str| entry.context.get(name).map_or_default(|names| names.items());
         let told =
             |name: &str| entry.problem.as_ref().and_then(|problem| problem.get(name)?.as_str());
         Self {

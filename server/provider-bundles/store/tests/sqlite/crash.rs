@@ -18,7 +18,7 @@ async fn write_until_killed(path: &Path) {
     for writer in 0..4 {
         let store = store.clone();
         writers.push(tokio::spawn(async move {
-            for number in 0.. {
+            for number in 0..u64::MAX {
                 write(&store, &format!("b-{}-{writer}-{number}", std::process::id())).await;
             }
         }));

@@ -50,7 +50,7 @@ pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
     let _ = session.prepare(from_ref(&resource));
     session.subject = Some("P-42");
     let (request, results) = session.inspect_pair((&kind, UNKNOWN), &[resource])?;
-    let state = results.first().map(|result| result["state"].clone()).unwrap_or_default();
+    let state = results.first().map_or_default(|result| result["state"].clone());
     session.require("P-64", state != "present", &request, || {
         "a resource of an unknown type is reported as present because a resource of another type \
          has the same id"

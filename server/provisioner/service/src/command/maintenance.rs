@@ -128,9 +128,9 @@ pub(super) fn upgrade(flags: &UpgradeFlags, settings_file: Option<&Path>) -> Com
         let name = &module.declaration.name;
         let upgraded = runtime.block_on(module.upgrade());
         let changes = upgraded.map_err(|failure| Failure::new(format!("{name}: {failure}")))?;
-        print(&format!("{name}: now using the latest allowed module and provider versions\n"))?;
+        _ = print(&format!("{name}: now using the latest allowed module and provider versions\n"))?;
         for change in changes {
-            print(&format!("    {change}\n"))?;
+            _ = print(&format!("    {change}\n"))?;
         }
     }
     print(

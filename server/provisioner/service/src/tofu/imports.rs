@@ -50,7 +50,7 @@ impl Module {
 
     /// Names a resource for the operators of other applications.
     pub(super) fn describe(&self, target: &Target) -> String {
-        let environment = target.environment().map(|name| format!("{name}/")).unwrap_or_default();
+        let environment = target.environment().map_or_default(|name| format!("{name}/"));
         format!(
             "`{environment}{}` (type `{}`, application {})",
             target.id(),

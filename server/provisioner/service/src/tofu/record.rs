@@ -99,7 +99,7 @@ impl Record {
         risks: &BTreeSet<String>,
     ) -> Result<(), Failure> {
         let key = fingerprint(variables);
-        let shown = self.plans.remove(&key).map(|plan| plan.risks).unwrap_or_default();
+        let shown = self.plans.remove(&key).map_or_default(|plan| plan.risks);
         let unseen: Vec<&str> = risks.difference(&shown).map(String::as_str).collect();
         if !unseen.is_empty() {
             return Err(Failure::new(format!(

@@ -62,7 +62,7 @@ impl ConfigFlag {
             .any(|name| ["DIR", "FILE", "FOLDER"].contains(&name.as_str()));
         let (scheme, path) = match text.strip_prefix(SQLITE) {
             Some(path) => (SQLITE, path),
-            None => ("", Some(text).filter(|_| names_file)?),
+            None => ("", names_file.then_some(text)?),
         };
         let found = self.config.as_ref()?.parent()?.join(path);
         let is_only_there = !path.is_empty() && !Path::new(path).exists() && found.exists();

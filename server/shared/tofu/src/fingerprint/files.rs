@@ -198,7 +198,7 @@ impl<'w> Files<'w> {
                 &mut digests.in_place
             };
             // What cannot be read here cannot be read by the apply either.
-            let read = || fs::read(path).map(|content| digest(&content)).unwrap_or_default();
+            let read = || fs::read(path).map_or_default(|content| digest(&content));
             group.insert(name.clone(), copied.clone().unwrap_or_else(read));
         }
         digests

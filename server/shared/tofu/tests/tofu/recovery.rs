@@ -40,7 +40,7 @@ async fn recover(files: &[File<'_>], state: &str) -> String {
     _ = check_recorded(instance.path(), Duration::MAX).await;
     let result = check_recorded(instance.path(), Duration::MAX).await;
     assert_eq!(fs::read_to_string(instance.path().join(STATE)).expect("a state"), state);
-    result.err().map(|error| error.to_string()).unwrap_or_default()
+    result.err().map_or_default(|error| error.to_string())
 }
 
 #[tokio::test]

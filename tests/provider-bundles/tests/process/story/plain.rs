@@ -77,7 +77,7 @@ impl Voice for Plain {
             Listing::Versions(id) => (format!("/v1/provider-bundles/{id}/versions"), "version"),
             Listing::Roster(id) => (format!("/v1/provider-bundles/{id}/clouds"), "cloud_id"),
         };
-        let cursor = cursor.map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
+        let cursor = cursor.map_or_default(|cursor| format!("&cursor={cursor}"));
         let json =
             self.ask("GET", &format!("{path}?limit={limit}{cursor}"), Value::Null, 200).await?;
         let row =

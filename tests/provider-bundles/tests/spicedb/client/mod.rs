@@ -1,7 +1,5 @@
 //! The client of the service, with a real database and a real SpiceDB.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod behind;
 mod checks;
 mod copy;

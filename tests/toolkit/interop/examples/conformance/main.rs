@@ -6,8 +6,6 @@
 //! test. Fails if a case is accepted that should not be, or if one fails that needs no refused
 //! feature and is not in `KNOWN`.
 
-#![expect(clippy::unwrap_used, reason = "a measurement fails by a panic")]
-
 mod cases;
 
 use std::collections::BTreeMap;

@@ -50,7 +50,7 @@ pub fn exchange(request: &reqwest::Request, _: &OperationInfo) -> reqwest::Respo
         path: request.url().path().to_owned(),
         query: request.url().query().unwrap_or_default().to_owned(),
         headers,
-        body: request.body().and_then(reqwest::Body::as_bytes).map(text).unwrap_or_default(),
+        body: request.body().and_then(reqwest::Body::as_bytes).map_or_default(text),
     };
     SENT.with_borrow_mut(|all| all.push(sent));
     let (status, body) = ANSWER.with_borrow(Clone::clone);

@@ -1,7 +1,5 @@
 //! Tests of generated code for protos without our options.
 
-#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod archive;
 mod connect;
 mod connect_errors;

@@ -1,8 +1,6 @@
 //! The example `portal`, with a real Gitea, and a billing service that checks tokens with
 //! oidc-provider.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod billing;
 mod overlay;
 mod served;

@@ -1,7 +1,5 @@
 //! Validation rules, from their options in a proto to the status that a caller receives.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod cel;
 mod checks;
 mod extern_messages;

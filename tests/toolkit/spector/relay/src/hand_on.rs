@@ -39,7 +39,7 @@ pub fn hand_on<R, E: Response + 'static>(outcome: Result<R, Error<E>>) -> Result
     outcome.map_err(|error| match error.into_problem() {
         Ok(problem) => Failure::Problem(problem),
         Err(other) => {
-            let body = other.body().map(|body| line(body)).unwrap_or_default();
+            let body = other.body().map_or_default(|body| line(body));
             eprintln!("  client: {other}: {body}");
             other.into()
         }

@@ -1,8 +1,6 @@
 //! Generated code, the mock, `conform` and the check of defaults give the same verdicts on one
 //! table of values.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod generated;
 mod table;
 

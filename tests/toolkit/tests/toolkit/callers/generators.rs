@@ -1,8 +1,6 @@
 //! Other languages' generators read the `openapi.json` of two new services, with their default
 //! settings. The programs in `tests/toolkit/generators` then call the services with those clients.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

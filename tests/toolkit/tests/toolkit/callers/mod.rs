@@ -1,8 +1,6 @@
 //! Tests the values that the handlers of `constructs/callers.yaml` get for the spellings of real
 //! clients. The mock has to accept and refuse the same requests.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 #[cfg(unix)]
 mod generators;
 mod keys;

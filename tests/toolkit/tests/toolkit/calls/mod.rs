@@ -1,7 +1,5 @@
 //! The calls of the generated client of `constructs/kennel.yaml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod declarations;
 mod errors;
 mod forwarding;

@@ -4,8 +4,6 @@
 //! Each test makes a workspace with generated crates and the program `crds/fixtures/round_trip.rs`,
 //! which tries random objects of every kind in them.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod known;
 mod names;
 mod project;

@@ -3,8 +3,6 @@
 //! A row of [`check`] has a response to an operation of `constructs/misdescribed.yaml`, and the
 //! right result. A row of [`check_warnings`] has a small document, and the warnings for it.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod decoding;
 mod observed;
 mod warnings;

@@ -1,8 +1,6 @@
 //! From a client's error to a working call. Each row has a response that doesn't match
 //! `repairs/observed.yaml`, and the result of a client with the overlay that `conform` writes.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fmt::Display;
 
 use axum::Router;

@@ -1,7 +1,5 @@
 //! The pagers of `constructs/paging.yaml`, against a server.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod assumed_start;
 mod counting;
 mod headers;

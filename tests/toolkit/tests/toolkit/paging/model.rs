@@ -3,8 +3,6 @@
 //!
 //! The rules vary with each case, so the pagers come from the runtime, as in generated code.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 

@@ -1,7 +1,5 @@
 //! A server on a local port that sends prepared responses in their order, and records the requests.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
 

@@ -1,7 +1,5 @@
 //! The generated code of `constructs/gateway.yaml`, and its handlers.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::time::Duration;
 
 use axum::body::Body;

@@ -1,7 +1,5 @@
 //! Pass-through operations in a generated server and client.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod gateway;
 
 use std::convert::Infallible;

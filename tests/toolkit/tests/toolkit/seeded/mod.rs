@@ -7,8 +7,6 @@
 //! - An error status is never `Ok`.
 //! - A server rejects requests with documented responses, or generation warns.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 mod echoes;
 mod refusals;
 mod statuses;

@@ -1,7 +1,5 @@
 //! Events whose name selects their type, `[DONE]`, and JSON lines.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::sync::Mutex;
 
 use axum::http::Request;

@@ -1,7 +1,5 @@
 //! `servers` of paths and operations. The transports only record requests.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::sync::{Arc, Mutex};
 
 use axum::http::{Request, Response};

@@ -107,9 +107,8 @@ impl<'c> Tester<'_, 'c> {
         input: &Input<'c>,
     ) -> Vec<Trial<'c>> {
         let Session { known, builder, .. } = &mut *self.session;
-        let recipe = known.baseline(self.at).map(|baseline| baseline.recipe).unwrap_or_default();
-        let examples =
-            input.origin.map(|origin| known.plan.hints.examples(origin)).unwrap_or_default();
+        let recipe = known.baseline(self.at).map_or_default(|baseline| baseline.recipe);
+        let examples = input.origin.map_or_default(|origin| known.plan.hints.examples(origin));
         let mut builder = builder.values(known, self.at, Recipe { fill: Fill::Least, ..recipe });
         let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else {
             return Vec::new();

@@ -226,7 +226,7 @@ impl<'a> Schemas<'a> {
             all.extend(self.assert_part(part));
         }
         for part in facts.array.parts.iter().filter(|part| !part.own) {
-            let rest = part.rest.map(|node| self.assertions(node)).unwrap_or_default();
+            let rest = part.rest.map_or_default(|node| self.assertions(node));
             all.push(Assertion::Items { prefix: vec![Vec::new(); part.skip], rest });
         }
         all
@@ -235,7 +235,7 @@ impl<'a> Schemas<'a> {
     fn assert_items(&mut self, facts: &Facts<'a>, all: &mut Vec<Assertion>) {
         for part in facts.array.parts.iter().filter(|part| part.own) {
             let prefix = part.prefix.iter().map(|node| self.assertions(*node)).collect();
-            let rest = part.rest.map(|node| self.assertions(node)).unwrap_or_default();
+            let rest = part.rest.map_or_default(|node| self.assertions(node));
             all.push(Assertion::Items { prefix, rest });
         }
         all.extend(facts.array.min.filter(|min| *min > 0).map(Assertion::MinItems));
@@ -280,9 +280,8 @@ impl<'a> Schemas<'a> {
         match keyword {
             Keyword::Not => all.push(Assertion::Not(self.assertions(value))),
             Keyword::If => {
-                let mut branch = |name: &str| {
-                    node.get(name).map(|node| self.assertions(node)).unwrap_or_default()
-                };
+                let mut branch =
+                    |name: &str| node.get(name).map_or_default(|node| self.assertions(node));
                 let then = branch("then");
                 let otherwise = branch("else");
                 // A condition without branches still matters for `unevaluated…` keywords.

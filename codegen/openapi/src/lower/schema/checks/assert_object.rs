@@ -42,11 +42,8 @@ impl<'a> Schemas<'a> {
                 }
             }
         }
-        let additional = part
-            .additional
-            .filter(|_| all_known)
-            .map(|node| self.assertions(node))
-            .unwrap_or_default();
+        let additional =
+            part.additional.filter(|_| all_known).map_or_default(|node| self.assertions(node));
         let any = !named.is_empty() || !patterns.is_empty() || !additional.is_empty();
         any.then_some(Assertion::Members { named, patterns, additional })
     }

@@ -240,7 +240,7 @@ impl<'a> SchemaReader<'a> {
         });
         let rest = node.get("items").and_then(|value| self.expect_schema(value, Keyword::Items));
         if prefix.is_some() || rest.is_some() {
-            let prefix = prefix.map(|prefix| prefix.items().collect()).unwrap_or_default();
+            let prefix = prefix.map_or_default(|prefix| prefix.items().collect());
             facts.array.parts.push(ArrayPart { own: true, skip: 0, prefix, rest });
         }
     }

@@ -57,7 +57,7 @@ impl<'a> Schemas<'a> {
 
     /// Adds a definition whose content is lowered later.
     pub(crate) fn reserve(&mut self, node: Node<'a>, wire: &str, hint: &Hint) -> TypeId {
-        let of_entry = self.reader.entry(node).map(docs).unwrap_or_default();
+        let of_entry = self.reader.entry(node).map_or_default(docs);
         let own = docs(node);
         let id = self.types.add(Definition {
             name: Name::new(wire, hint.as_str()),

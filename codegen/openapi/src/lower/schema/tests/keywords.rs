@@ -164,7 +164,7 @@ fn keywords_are_treated_as_in_the_table() {
     // Separates types from diagnostics, without documentation.
     let outcome = |schemas: &str| {
         let lowered = lower(schemas);
-        let lines = lowered.split_once("---\n").map(|(_, after)| after).unwrap_or_default().lines();
+        let lines = lowered.split_once("---\n").map_or_default(|(_, after)| after).lines();
         let lines = lines.map(|line| line.split(" // ").next().unwrap_or_default().to_owned());
         let said = |line: &String| {
             ["error ", "skipped ", "warning ", "unsupported "]

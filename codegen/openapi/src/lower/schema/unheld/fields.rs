@@ -56,7 +56,7 @@ pub(super) fn untyped_field<'a>(
 
     Some(Member {
         name: Name::new(name, ""),
-        docs: all.first().map(|schema| docs(*schema)).unwrap_or_default(),
+        docs: all.first().map_or_default(|schema| docs(*schema)),
         origin: origin(declaration),
         ty: Type::Json,
         presence: Presence::Optional,

@@ -142,5 +142,5 @@ fn actions(reader: &SchemaReader<'_>, member: &Member, keyword: &str) -> Vec<Str
     let workspace = reader.resolver.workspace();
     let target = overlay::node_at(workspace, &member.origin);
     let update = format!("{{ {keyword}: true }}");
-    target.map(|schema| overlay::update(workspace, schema, &update)).unwrap_or_default()
+    target.map_or_default(|schema| overlay::update(workspace, schema, &update))
 }

@@ -304,7 +304,7 @@ fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<String>>
         .at(lack.origin.span, "the type generated for this object cannot send or receive it")
         .help_with_actions(advice, &actions.unwrap_or_default());
 
-    let owner = object.map(|object| workspace.name_of(object)).unwrap_or_default();
+    let owner = object.map_or_default(|object| workspace.name_of(object));
     let names = lack.declared.keys().map(|name| format!("{owner}.{}", name.unwrap_or("*")));
     Lost { kind: LossKind::Field, names: names.collect(), diagnostic }
 }

@@ -280,7 +280,7 @@ impl<'a> SchemaReader<'a> {
 
     fn report_unusable(&mut self, discriminator: Node<'a>, why: &str, help: &str) {
         let name = discriminator.get("propertyName").and_then(Node::as_str);
-        let name = name.map(|name| format!(" `{name}`")).unwrap_or_default();
+        let name = name.map_or_default(|name| format!(" `{name}`"));
         let message = format!("discriminator{name} cannot be used: {why}");
         self.report.push_once(
             discriminator,

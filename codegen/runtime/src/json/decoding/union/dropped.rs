@@ -182,7 +182,7 @@ impl Value<'_> {
     /// Takes the number of undeclared nodes and the dropped properties since the tally began.
     #[inline]
     pub(super) fn end_tally(self, tally: Tally) -> (Undeclared, Dropped) {
-        let dropped = tally.regions.map(|start| self.take_regions(start)).unwrap_or_default();
+        let dropped = tally.regions.map_or_default(|start| self.take_regions(start));
         (self.tape.notes.replace_undeclared(tally.undeclared), dropped)
     }
 

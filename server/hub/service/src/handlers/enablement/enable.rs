@@ -103,8 +103,7 @@ impl Enabling<'_> {
         export: &APIExport,
         present: Option<&Binding>,
     ) -> Result<Vec<BindingClaim>, EnableFailure> {
-        let decided =
-            present.map(|binding| binding.spec.permission_claims.as_slice()).unwrap_or_default();
+        let decided = present.map_or_default(|binding| binding.spec.permission_claims.as_slice());
         let Some(accepted) = &self.accepted else { return Ok(decided.to_vec()) };
         let exported = Some(export.spec.permission_claims.as_slice());
         match (Claims { declared: declared_claims(&self.provider), exported, decided })

@@ -157,7 +157,7 @@ impl Samples {
         let median = percentile(&self.latencies, 50);
         let slow = percentile(&self.latencies, 99);
         let allocations =
-            self.allocations.map(|count| format!("  {count:.0} allocations")).unwrap_or_default();
+            self.allocations.map_or_default(|count| format!("  {count:.0} allocations"));
         // Each round is compared with ours of the same turn, when the machine had nearly the same
         // load.
         let ratios: Vec<f64> =

@@ -80,7 +80,8 @@ pub(crate) fn require_targets() -> Outcome {
         let arguments = ["--print", "target-libdir", "--target", platform];
         let libraries = workspace::output(Command::new("rustc").args(arguments))?;
         if !Path::new(libraries.trim_end()).exists() {
-            return Err(format!("run `rustup target add {}`", TARGETS.join(" ")));
+            let all = TARGETS.join(" ");
+            return Err(format!("`{platform}` isn't installed; run `rustup target add {all}`"));
         }
     }
     Ok(())
@@ -119,7 +120,8 @@ fn readme_program(folder: &Path, checkout: &Path) -> Outcome<PathBuf> {
     features.retain(|feature| !UNCHECKED_FEATURES.contains(&feature.as_str()));
 
     let dependency = format!(
-        "counterpart = {{ path = {}, features = {} }}\ncounterpart-oidc.path = {}\n",
+        "counterpart = {{ path = {}, features = {} }}\ncounterpart-oidc.path = {}\n\
+         \n[lints.cargo]\nunused_dependencies = \"allow\"\n",
         serde_json::json!(runtime),
         serde_json::json!(features),
         serde_json::json!(checkout.join("codegen/runtime-oidc"))

@@ -4,9 +4,7 @@
 //! The text of a violation is a phrase that follows the name of the value:
 //! `/name must be a string`. Clients use the same texts for invalid responses.
 
-use std::fmt::Display;
-
-use super::newer_std::from_fn;
+use std::fmt::{Display, from_fn};
 
 pub(crate) const REQUIRED: &str = "is required";
 pub(crate) const NOT_FINITE: &str = "contains NaN or an infinite number";

@@ -28,7 +28,6 @@ mod arrived;
 pub(crate) mod decoding;
 pub(crate) mod encoding;
 pub(crate) mod error_text;
-pub(crate) mod newer_std;
 pub(crate) mod rules;
 pub(crate) mod scan;
 pub(crate) mod small_string;

@@ -14,7 +14,7 @@ pub(crate) fn significant(bytes: &[u8], at: &mut usize) -> u8 {
     {
         return byte;
     }
-    crate::json::newer_std::cold_path();
+    std::hint::cold_path();
     while let Some(&byte) = bytes.get(*at) {
         if byte != b' ' && !matches!(byte, b'\n' | b'\r' | b'\t') {
             return byte;

@@ -111,7 +111,7 @@ impl Scan {
             self.nodes.push(Node { at: at as u32, end: end as u32 });
             return end + 2 + usize::from(next == b' ');
         }
-        crate::json::newer_std::cold_path();
+        std::hint::cold_path();
         at = self.string(bytes, at, end);
         if significant(bytes, &mut at) == b':' { at + 1 } else { self.fail(at, error_text::COLON) }
     }

@@ -48,7 +48,7 @@ impl Node {
         if self.at & FLAG == 0 {
             return node + 1;
         }
-        crate::json::newer_std::cold_path();
+        std::hint::cold_path();
         self.end
     }
 
@@ -141,7 +141,7 @@ impl<'a> Tape<'a> {
     #[inline]
     fn node(&self, node: u32) -> Node {
         let Some(node) = self.nodes.get(node as usize) else {
-            crate::json::newer_std::cold_path();
+            std::hint::cold_path();
             return Node::NONE;
         };
         *node

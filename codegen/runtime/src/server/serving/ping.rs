@@ -11,7 +11,7 @@ pub(super) const INTERVAL: Duration = Duration::from_secs(60);
 /// A short `send_timeout` must not end connections whenever the network loses a few packets.
 const SHORTEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// The kernel takes milliseconds as an `i32`, and hyper adds its timeout to an instant.
-const LONGEST_TIMEOUT: Duration = Duration::from_hours(480);
+const LONGEST_TIMEOUT: Duration = Duration::from_hours(20 * 24);
 /// A caller has to read one step of `kernel_queue.rs` in each `send_timeout`. The buffers between
 /// the server and the caller hold fewer steps than this.
 const BUFFERED_STEPS: u32 = 60;

@@ -121,8 +121,7 @@ pub(super) fn duration(text: &str) -> Option<Duration> {
         }
         None => time_span(text)?,
     };
-    let seconds = u64::try_from(nanoseconds / 1_000_000_000).ok()?;
-    Some(Duration::new(seconds, u32::try_from(nanoseconds % 1_000_000_000).ok()?))
+    (nanoseconds <= Duration::MAX.as_nanos()).then(|| Duration::from_nanos_u128(nanoseconds))
 }
 
 /// Adds amounts in nanoseconds. The units are in descending order, each with its seconds if it has

@@ -65,7 +65,7 @@ fn the_code_of_the_pages_works() {
          [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
          [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\", \
          features = [\"metrics\", \"rest\", \"tls\"] }}\n\
-         prost = \"0.14\"\ntower-http = {{ version = \"0.6\", features = [\"cors\"] }}\n\
+         prost = \"0.14\"\ntower-http = {{ version = \"0.7\", features = [\"cors\"] }}\n\
          counterpart-grpc = {{ path = '{0}/runtime-grpc', features = [\"client\", \"server\"] }}\n\
          counterpart-oidc = {{ path = '{0}/runtime-oidc', features = [\"grpc\"] }}\n\
          reqwest = {{ version = \"0.13\", default-features = false }}\ntonic-web = \"0.14\"\n\

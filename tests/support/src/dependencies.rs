@@ -27,6 +27,9 @@ use crate::random::sample_or_all;
 
 const RUNTIMES: [&str; 2] = ["counterpart", "counterpart-grpc"];
 
+/// Silences Cargo's warning about dependencies that no code names. It can't exempt a single one.
+const ALLOW_UNUSED: &str = "[lints.cargo]\nunused_dependencies = \"allow\"\n";
+
 /// Selects the build of the runtime crates for a project.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Runtimes {
@@ -38,8 +41,8 @@ pub enum Runtimes {
     Own,
 }
 
-/// A table to append to the manifest of a package. Its workspace also needs a copy of the
-/// repository's `Cargo.lock`.
+/// Tables to append to the manifest of a package, which must not inherit its lints. Its workspace
+/// also needs a copy of the repository's `Cargo.lock`.
 #[must_use]
 pub fn manifest_table() -> String {
     manifest_table_with(Runtimes::Checkout)
@@ -77,7 +80,8 @@ fn table(section: &str, runtimes: Runtimes) -> String {
     let runtimes = sample_or_all(runtimes, Runtimes::Own);
     let mut written = WRITTEN.lock().unwrap();
     let folder = written.entry(runtimes).or_insert_with(|| write_crate(runtimes));
-    format!("\n[{section}.workspace-dependencies]\npath = {:?}\n", folder.display().to_string())
+    let path = folder.display().to_string();
+    format!("\n{ALLOW_UNUSED}[{section}.workspace-dependencies]\npath = {path:?}\n")
 }
 
 /// The folder of the workspace's intermediate build results, for `CARGO_BUILD_BUILD_DIR`.
@@ -108,7 +112,7 @@ fn write_crate(runtimes: Runtimes) -> PathBuf {
     }
     let manifest = format!(
         "[package]\nname = \"workspace-dependencies\"\nedition = \"2024\"\n[workspace]\n\
-         [dependencies]\n{}{}[build-dependencies]\n{}",
+         {ALLOW_UNUSED}[dependencies]\n{}{}[build-dependencies]\n{}",
         normal.to_lines(),
         runtimes.to_lines(),
         build.to_lines()

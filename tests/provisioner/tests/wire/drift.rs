@@ -156,7 +156,8 @@ fn copy_crates(folder: &Path) {
     let path = folder.join("clients/provisioner/Cargo.toml");
     let manifest = std::fs::read_to_string(&path).unwrap();
     let without_tests = manifest.split_once("[dev-dependencies]").unwrap().0;
-    std::fs::write(path, without_tests.to_owned() + &manifest_table()).unwrap();
+    let without_lints = without_tests.replace("[lints]\nworkspace = true\n", "");
+    std::fs::write(path, without_lints + &manifest_table()).unwrap();
     std::fs::write(folder.join("Cargo.toml"), workspace_manifest()).unwrap();
 }
 

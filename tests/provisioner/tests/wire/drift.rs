@@ -156,6 +156,7 @@ fn copy_crates(folder: &Path) {
     let path = folder.join("clients/provisioner/Cargo.toml");
     let manifest = std::fs::read_to_string(&path).unwrap();
     let without_tests = manifest.split_once("[dev-dependencies]").unwrap().0;
+    // `manifest_table` sets a lint, which Cargo rejects in a package that inherits its lints.
     let without_lints = without_tests.replace("[lints]\nworkspace = true\n", "");
     std::fs::write(path, without_lints + &manifest_table()).unwrap();
     std::fs::write(folder.join("Cargo.toml"), workspace_manifest()).unwrap();

@@ -118,7 +118,7 @@ fn run_command(workspace: &Path, line: &str) -> String {
                 None => command.env_remove(name),
             };
         }
-        // The crate of the proto has no tests, and compiling the runtime for gRPC takes long.
+        // Only the service has tests.
         command.args(["coverage", "--"]).arg(cargo().get_program()).args([
             "test",
             "--lib",

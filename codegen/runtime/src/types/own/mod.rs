@@ -109,7 +109,7 @@ impl<T, V: View<T>> View<Option<T>> for Option<V> {
         T: 'v;
 
     fn view(value: &Option<T>) -> Self::Encoded<'_> {
-        Some(V::view(value.as_ref()?))
+        value.as_ref().map(V::view)
     }
 }
 

@@ -123,8 +123,7 @@ fn a_package_gets_the_crate_and_what_a_program_needs() {
     assert_eq!(read(&root, "Cargo.toml"), format!("{PACKAGE}\n[dependencies]\n{API}{TOKIO}"));
     assert_eq!(read(&root, "src/main.rs"), "fn main() {}\n");
 
-    let workspace = include_str!("../../../../Cargo.toml");
-    let rust_version = workspace.lines().find(|line| line.starts_with("rust-version")).unwrap();
+    let rust_version = concat!("rust-version = \"", env!("CARGO_PKG_RUST_VERSION"), "\"");
     assert!(read(&root, "api/Cargo.toml").contains(rust_version));
 
     let options = read(&root, "api/counterpart.toml");

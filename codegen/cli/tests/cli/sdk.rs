@@ -51,8 +51,7 @@ fn an_sdk_is_a_tolerant_client_that_can_be_published() {
             && !folder.join("pets/src/server.rs").exists()
     );
 
-    let workspace = include_str!("../../../../Cargo.toml");
-    let rust_version = workspace.lines().find(|line| line.starts_with("rust-version")).unwrap();
+    let rust_version = concat!("rust-version = \"", env!("CARGO_PKG_RUST_VERSION"), "\"");
     let expected = format!(
         "name = 'pets'\ndescription = 'Rust client for Pets'\nversion = '1.0.0'\nedition = '2024'\npublish = true\n\
          {rust_version}\ninclude = ['/CHANGELOG.md', '/LICENSE*', '/README.md', '/examples', '/src']"

@@ -53,9 +53,7 @@ fn pairs(module: &Path) -> BTreeSet<[String; 2]> {
                 })
             };
             let opened: Vec<String> = function.lines().filter_map(opened).collect();
-            pairs.extend(
-                opened.as_chunks::<2>().0.iter().map(|pair| [pair[0].clone(), pair[1].clone()]),
-            );
+            pairs.extend(opened.as_chunks::<2>().0.iter().cloned());
         }
     }
     let data = module.join("data");

@@ -1,6 +1,6 @@
 //! References to outputs of other resources: `${{ shop-db.password }}`, also within a longer text.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use serde_json::Value;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms};
+use counterpart_core::redaction::{find_secrets, replace_ranges, secret_forms};
 use counterpart_secret_names::find_url_passwords;
 use serde_json::Value;
 

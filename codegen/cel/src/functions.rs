@@ -13,10 +13,10 @@ use cel::common::types::{
 use cel::common::value::{CowVal, Val};
 use cel::{DeclarationError, Env, ExecutionError, add_member_overload};
 use chrono::TimeDelta;
-use counterpart_formats::cel::is_refused_by_go;
-use counterpart_formats::go_duration;
-use counterpart_formats::ip_address::is_ipv4;
-use counterpart_formats::protovalidate::{self as formats, IpNetwork};
+use counterpart_core::cel::is_refused_by_go;
+use counterpart_core::formats::go_duration;
+use counterpart_core::formats::ip_address::is_ipv4;
+use counterpart_core::formats::protovalidate::{self as formats, IpNetwork};
 
 use crate::error::malformed;
 use crate::metering;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use cel::ExecutionError;
-use counterpart_formats::re2;
+use counterpart_core::formats::re2;
 use regex::{Regex, RegexBuilder};
 
 use crate::budget::{BYTES_PER_STEP, Budget};

@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
-use counterpart_formats::ip_address::is_loopback;
-use counterpart_formats::media_type::lowercase_essence;
-use counterpart_formats::redaction::{redact, secret_forms};
+use counterpart_core::formats::ip_address::is_loopback;
+use counterpart_core::media_type::lowercase_essence;
+use counterpart_core::redaction::{redact, secret_forms};
 use counterpart_model::{Contract, SchemeKind, Server};
 use counterpart_values::names::is_secret;
 use reqwest::blocking;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::{
     Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence,
     Text, Type,

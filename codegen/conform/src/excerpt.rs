@@ -1,6 +1,6 @@
 //! The start of a response, or its wrong part, which a report shows as the server's own words.
 
-use counterpart_formats::json_pointer::unescape;
+use counterpart_core::formats::json_pointer::unescape;
 use counterpart_values::bodies::WrongPart;
 use counterpart_values::names::is_secret;
 use serde_json::{Value, json};

@@ -3,10 +3,10 @@
 use std::collections::{HashMap, HashSet};
 
 use counterpart_build::UnreadOperation;
+use counterpart_core::media_type::lowercase_essence;
 use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{Contract, Member, Node as ModelNode, Operation, Origin, Shape, TypeId};
 use counterpart_openapi::node_at;
 use counterpart_values::json::constant;

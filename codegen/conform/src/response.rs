@@ -1,6 +1,6 @@
 //! Compares a response with those that the contract declares for an operation.
 
-use counterpart_formats::media_type::lowercase_essence;
+use counterpart_core::media_type::lowercase_essence;
 use counterpart_model::{
     Content, Contract, ErrorKind, HeaderField, Kind, Media, Method, Operation, Presence, Problem,
     Status, Types,

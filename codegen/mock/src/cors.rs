@@ -4,7 +4,7 @@
 use std::str::FromStr;
 
 use axum::body::Body;
-use counterpart_formats::ip_address::is_loopback;
+use counterpart_core::formats::ip_address::is_loopback;
 use http::header::{
     ACCESS_CONTROL_ALLOW_CREDENTIALS, ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS,
     ACCESS_CONTROL_ALLOW_ORIGIN, ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_REQUEST_HEADERS,

@@ -9,8 +9,8 @@
 
 use std::borrow::Cow;
 
-use counterpart_formats::decimal::Decimal;
-use counterpart_formats::json_numbers;
+use counterpart_core::formats::decimal::Decimal;
+use counterpart_core::json_numbers;
 use counterpart_model::{Literal, Type};
 use counterpart_values::{Validator, json};
 use serde_json::{Number, Value};

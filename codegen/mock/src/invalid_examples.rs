@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_core::formats::json_pointer::escape;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_formats::json_pointer::escape;
 use counterpart_model::{
     Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type,
     Types,

@@ -64,7 +64,7 @@ pub use assertion::{Assertion, JsonType};
 pub use contract::{
     Contract, ContractName, Outside, OutsideAnswer, Server, Service, ServiceId, Version, Webhooks,
 };
-pub use counterpart_formats::Format;
+pub use counterpart_core::formats::Format;
 pub use definition::{
     Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence,
     Selector, Shape, TaggedUnion, TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::{Format, Literal, OwnType, TypeId};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 
 /// The type of a value.
 ///

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-pub use counterpart_formats::path_template::{PathTemplate, Segment, Variable};
+pub use counterpart_core::path_template::{PathTemplate, Segment, Variable};
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor,
     Value,

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use counterpart_formats::coverage::{is_recording, record, server_type};
+use counterpart_core::coverage::{is_recording, record, server_type};
 use tonic::{Extensions, Request, Status};
 
 use crate::{standard, strict};

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use counterpart_formats::forwarding::{REQUEST_ID, is_request_id};
+use counterpart_core::forwarding::{REQUEST_ID, is_request_id};
 use tonic::Code;
 use tonic::codegen::http::{HeaderMap, Uri};
 use tracing::field::Empty;

@@ -1,7 +1,7 @@
 //! Finds the part of an object that a type of k8s-openapi can hold, so that one odd value does not
 //! hide the others.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use serde_json::{Map, Value, json};
 
 pub(crate) struct Salvage {

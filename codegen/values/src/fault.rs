@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use counterpart_formats::json_pointer::escape;
+use counterpart_core::formats::json_pointer::escape;
 use counterpart_model::{Format, JsonType};
 use serde_json::Value;
 

@@ -2,7 +2,7 @@
 //!
 //! A [`Literal`] keeps the order of properties and the digits of numbers, and a [`Value`] does not.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::Literal;
 use serde_json::Value;
 

@@ -10,7 +10,7 @@ const MOST: u32 = 6;
 
 /// Compiles a pattern within the limit that generated code has.
 pub(crate) fn compile(pattern: &str) -> Option<Regex> {
-    RegexBuilder::new(pattern).size_limit(counterpart_formats::MAX_PATTERN_BYTES).build().ok()
+    RegexBuilder::new(pattern).size_limit(counterpart_core::formats::MAX_PATTERN_BYTES).build().ok()
 }
 
 /// A regular expression that also generates the strings it matches.

@@ -7,7 +7,7 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use counterpart_formats::coverage::VARIABLE;
+use counterpart_core::coverage::VARIABLE;
 
 /// Names the test that this process was started for.
 const RECORDED_TEST: &str = "COUNTERPART_RECORDED_TEST";

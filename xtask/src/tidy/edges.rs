@@ -37,8 +37,8 @@ impl<'f> Part<'f> {
             (
                 "codegen",
                 "cel"
-                | "formats"
                 | "runtime"
+                | "runtime-core"
                 | "runtime-grpc"
                 | "runtime-kube"
                 | "runtime-oidc"
@@ -128,13 +128,23 @@ fn is_contract_of(system: &str, contract: &str) -> bool {
 /// The crates of `codegen/` that may only know the listed ones.
 fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
     let (known, reason): (&[&str], _) = match from.strip_prefix("codegen/")? {
-        "formats" => (&[], "the rules for scalars know nothing else of ours"),
-        "cel" => (&["formats"], "rules in CEL know neither the generator nor gRPC"),
-        "values" => {
-            (&["check", "formats", "model"], "values know neither documents, HTTP nor the runtime")
-        }
+        "runtime-core" => (&[], "the shared rules know nothing else of ours"),
+        "cel" => (&["runtime-core"], "rules in CEL know neither the generator nor gRPC"),
+        "values" => (
+            &["check", "model", "runtime-core"],
+            "values know neither documents, HTTP nor the runtime",
+        ),
         "crd" => (
-            &["check", "diagnostic", "document", "emit", "formats", "model", "openapi", "values"],
+            &[
+                "check",
+                "diagnostic",
+                "document",
+                "emit",
+                "model",
+                "openapi",
+                "runtime-core",
+                "values",
+            ],
             "CRDs know documents, the shared rules and the emitter",
         ),
         _ => return None,
@@ -176,7 +186,7 @@ fn between_layers(
         }
         // Rules in CEL are compiled by the code that evaluates them.
         (Part::Generator("proto"), Part::Runtime) if to_folder == "codegen/cel" => None,
-        (Part::Generator(_), Part::Runtime) if to_folder != "codegen/formats" => {
+        (Part::Generator(_), Part::Runtime) if to_folder != "codegen/runtime-core" => {
             Some("the generator does not link the runtime")
         }
         (
@@ -241,7 +251,7 @@ mod tests {
             ("codegen/document", "codegen/model"),
             ("codegen/runtime", "codegen/model"),
             ("codegen/build", "codegen/runtime"),
-            ("codegen/formats", "codegen/runtime"),
+            ("codegen/runtime-core", "codegen/runtime"),
             ("codegen/values", "codegen/diagnostic"),
             ("codegen/values", "codegen/document"),
             ("codegen/values", "codegen/conform"),
@@ -290,7 +300,7 @@ mod tests {
     fn dependencies_that_are_allowed() {
         for (from, to) in [
             ("codegen/openapi", "codegen/document"),
-            ("codegen/openapi", "codegen/formats"),
+            ("codegen/openapi", "codegen/runtime-core"),
             ("codegen/build", "codegen/emit"),
             ("codegen/values", "codegen/check"),
             ("clients/plugin/launcher", "generated/plugin-checkpoints"),

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use counterpart_clients::console::{AllowedLosses, printable};
-use counterpart_formats::redaction::{self, secret_forms};
+use counterpart_core::redaction::{self, secret_forms};
 use counterpart_plugin_launcher::redact;
 use counterpart_secret_names::MIN_SECRET;
 use serde_json::Value as Json;

@@ -5,7 +5,7 @@
 
 use std::sync::LazyLock;
 
-use counterpart_formats::redaction::replace_ranges;
+use counterpart_core::redaction::replace_ranges;
 use counterpart_secret_names::{SECRET_WORDS, find_url_passwords};
 use regex::{Captures, Regex};
 

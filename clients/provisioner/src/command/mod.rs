@@ -13,7 +13,7 @@ use control_plane::{
 };
 use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
 use counterpart_clients::journal::LockWait;
-use counterpart_formats::redaction::redact;
+use counterpart_core::redaction::redact;
 use serde::Serialize;
 
 use self::arguments::{Command, CommandLine};

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::marks::{Part, Search, composed_schemas, expand};
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_secret_names::is_secret_name;
 use serde_json::Value;
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use counterpart_formats::ip_address::is_loopback;
+use counterpart_core::formats::ip_address::is_loopback;
 use http::{HeaderValue, Uri};
 
 use super::document::Document;

@@ -22,8 +22,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::Path;
 
-pub use counterpart_formats::coverage::VARIABLE;
-use counterpart_formats::coverage::{EXTENSION, Record};
+pub use counterpart_core::coverage::VARIABLE;
+use counterpart_core::coverage::{EXTENSION, Record};
 use counterpart_model::wildcard;
 
 use self::declared::{Declared, Operation};

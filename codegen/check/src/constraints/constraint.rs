@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_model::{Format, Literal};
 
 use super::{Expression, JsonTypes, Keyword};

@@ -1,6 +1,6 @@
 //! Sets of JSON types.
 
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_model::{JsonType, Literal};
 
 /// A set of JSON types, in which integers are a part of the numbers.

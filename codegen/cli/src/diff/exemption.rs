@@ -12,8 +12,8 @@
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use counterpart_build::verdict::{Change, Report, Scope};
+use counterpart_core::formats::date_time::parse_date_time;
 use counterpart_diagnostic::nearest_name;
-use counterpart_formats::date_time::parse_date_time;
 use counterpart_model::wildcard;
 
 use super::languages::rule_ids;

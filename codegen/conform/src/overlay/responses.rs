@@ -7,8 +7,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use counterpart_core::media_type::lowercase_essence;
 use counterpart_document::load::{Identity, Node};
-use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{Literal, Status};
 use counterpart_openapi::literal;
 use counterpart_values::resources::title;

@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 
+use counterpart_core::media_type::lowercase_essence;
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::Node;
-use counterpart_formats::media_type::lowercase_essence;
 use counterpart_openapi::literal;
 
 use super::keywords::{extends, is_true};

@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_core::media_type::lowercase_essence;
 use counterpart_document::load::Node;
-use counterpart_formats::media_type::lowercase_essence;
 use counterpart_openapi::{literal, node_at};
 use counterpart_values::resources::is_reading;
 

@@ -9,8 +9,8 @@
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 use counterpart::{Base64, Date, DateTime, Decimal, Decode, Time, Uuid, decode_tolerantly};
+use counterpart_core::formats::Format;
 use counterpart_document::load::Node;
-use counterpart_formats::Format;
 use counterpart_model::Literal;
 use counterpart_openapi::{literal, path_string};
 use serde_json::Value;

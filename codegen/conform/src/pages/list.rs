@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use counterpart::client::{ListStart, Tolerance};
 use counterpart::message::RequestSpec;
-use counterpart_formats::names::folded;
+use counterpart_core::names::folded;
 use counterpart_model::{
     ApiKeyPlace, Contract, Operation, PageInput, Paging, PagingStyle, Place, SchemeKind, Type,
     Types,

@@ -1,7 +1,7 @@
 //! A rule as the runtime takes it, and the rules that differ from it in one key.
 
 use counterpart::client as runtime;
-use counterpart_formats::names::folded;
+use counterpart_core::names::folded;
 use counterpart_model::{ListEnd, PageInput, Paging, PagingStyle, PropertyPath};
 use counterpart_openapi::PageSuggestion;
 

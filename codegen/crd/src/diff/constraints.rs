@@ -3,7 +3,7 @@
 use counterpart_check::constraints::{
     Constraint, Constraints, JsonTypes, Keyword, Limit, Relation, ValueFormat, compare,
 };
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_model::{JsonType, Literal};
 
 use crate::schema::{Flag, Schema, UNCHECKED_FORMATS};

@@ -105,7 +105,8 @@ impl<'s> Types<'s> {
         let word =
             names::join(prefix, &identifiers::pascal(&names::of_innermost(property, schema)));
         self.path.push(word);
-        let step = format!("properties/{}", counterpart_formats::json_pointer::escape(property));
+        let step =
+            format!("properties/{}", counterpart_core::formats::json_pointer::escape(property));
         let ty = self.below(&step, schema, property);
         self.path.pop();
         ty

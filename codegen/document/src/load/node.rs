@@ -1,8 +1,8 @@
 //! A reference to one value of a document.
 
 use super::document::{Document, Identity, NONE, NodeId, Raw, Tag, Text};
+use counterpart_core::formats::json_pointer;
 use counterpart_diagnostic::{SourceId, Span};
-use counterpart_formats::json_pointer;
 use std::fmt::{self, Write as _};
 
 /// The type of a value, with the value of scalars.

@@ -10,8 +10,8 @@
 
 use std::collections::HashSet;
 
+use counterpart_core::formats::json_pointer;
 use counterpart_diagnostic::Diagnostics;
-use counterpart_formats::json_pointer;
 
 use super::edit::{Value, children};
 use super::place::{Kind, Place};

@@ -4,9 +4,9 @@ use super::identifiers::{Identifiers, absolute, base, own_id};
 use super::{Resolver, messages};
 use crate::load::reference::{Base, Reference, has_scheme, percent_decode};
 use crate::load::{Lookup, Node, Version};
+use counterpart_core::formats::json_pointer;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, SourceId, codes};
-use counterpart_formats::json_pointer;
 use std::path::Path;
 
 impl<'w> Resolver<'w> {

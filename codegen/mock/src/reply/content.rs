@@ -5,8 +5,8 @@ use std::task::{Context, Poll};
 
 use counterpart::message::{Draft, Format};
 use counterpart::{Body, Event, Events, Json, Lines};
+use counterpart_core::media_type::essence;
 use counterpart_document::load::Node;
-use counterpart_formats::media_type::essence;
 use counterpart_model::{Content, Literal, Media, MemberSource, Part, Problem, Type};
 use futures_core::Stream;
 

@@ -1,7 +1,7 @@
 //! Writes the counts, cursors and links of a page into the properties and header fields with the
 //! usual names.
 
-use counterpart_formats::names::folded;
+use counterpart_core::names::folded;
 use counterpart_model::{Format, HeaderField, Presence, Type};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{has_word, stem, words};

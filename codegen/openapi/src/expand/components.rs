@@ -4,7 +4,7 @@
 
 use super::json::{get, get_mut, items, members};
 use super::tags;
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::Literal;
 use percent_encoding::percent_decode_str;
 use std::collections::{HashMap, HashSet};

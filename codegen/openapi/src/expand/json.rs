@@ -1,6 +1,6 @@
 //! JSON output with indentation, in the order of the document.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::Literal;
 
 pub(super) fn pretty(value: &Literal) -> String {

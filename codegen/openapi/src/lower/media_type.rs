@@ -1,6 +1,6 @@
 //! Classifies media types.
 
-use counterpart_formats::media_type::{is_token, lowercase_essence};
+use counterpart_core::media_type::{is_token, lowercase_essence};
 use counterpart_model::{Content, Media};
 
 /// How a body is decoded.

@@ -1,6 +1,6 @@
 //! Parses path templates, including the query that some documents append.
 
-use counterpart_formats::path_template::PathTemplate as GoogleTemplate;
+use counterpart_core::path_template::PathTemplate as GoogleTemplate;
 use counterpart_model::{PathPart, PathSegment, PathTemplate};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;

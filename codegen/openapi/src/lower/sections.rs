@@ -6,10 +6,10 @@
 use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
 
+use counterpart_core::formats::json_pointer;
 use counterpart_diagnostic::{Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_formats::json_pointer;
 use counterpart_model::Literal;
 
 use super::overlay::{self, yaml_string};

@@ -1,8 +1,8 @@
 //! Stray whitespace in the names of parameters, headers and fields, which rendered documentation
 //! doesn't show.
 
+use counterpart_core::media_type::is_token;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
-use counterpart_formats::media_type::is_token;
 
 use super::context::Lowering;
 

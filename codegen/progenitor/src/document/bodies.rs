@@ -2,8 +2,8 @@
 
 use std::iter;
 
+use counterpart_core::media_type::lowercase_essence;
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
     Additional, Content, Media, Object, Operation, ParameterStyle, RequestBody, Type,
 };

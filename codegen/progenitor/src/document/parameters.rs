@@ -2,8 +2,8 @@
 
 use std::iter;
 
+use counterpart_core::media_type::is_token;
 use counterpart_diagnostic::{Code, Diagnostic, codes};
-use counterpart_formats::media_type::is_token;
 use counterpart_model::{
     Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In, Presence, Shape,
     Type,

@@ -6,8 +6,8 @@
 
 use std::fmt;
 
-use counterpart_formats::decimal::Decimal;
-use counterpart_formats::json_numbers;
+use counterpart_core::formats::decimal::Decimal;
+use counterpart_core::json_numbers;
 use serde::de::{self, DeserializeSeed, IntoDeserializer as _, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Number;

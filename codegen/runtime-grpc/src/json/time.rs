@@ -4,7 +4,7 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use counterpart_formats::date_time::{date_from_days, parse_date_time};
+use counterpart_core::formats::date_time::{date_from_days, parse_date_time};
 use prost::Message as _;
 use prost_types::{Duration, Timestamp};
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use counterpart_formats::path_template::{PathTemplate, Segment};
+use counterpart_core::path_template::{PathTemplate, Segment};
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor};
 use tonic::codegen::http::{Method, Uri};
 

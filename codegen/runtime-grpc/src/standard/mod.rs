@@ -59,14 +59,14 @@ pub use crate::rest;
 // They have their own module because programs glob-import `grpc::*` next to their messages.
 pub mod upstream {
     #[doc(inline)]
-    pub use counterpart_formats::forwarding::IncomingCall;
+    pub use counterpart_core::forwarding::IncomingCall;
 
     pub use super::client::{AnyProblem, ListItems, ListPages, MethodName, Retries};
 
     /// Traits that give generated clients additional forwarding methods.
     pub mod forwarding {
         #[doc(inline)]
-        pub use counterpart_formats::forwarding::{ForwardOpeningDeadline, ForwardRequestId};
+        pub use counterpart_core::forwarding::{ForwardOpeningDeadline, ForwardRequestId};
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use counterpart_formats::forwarding::{IncomingCall, REQUEST_ID};
+use counterpart_core::forwarding::{IncomingCall, REQUEST_ID};
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tonic::Extensions;

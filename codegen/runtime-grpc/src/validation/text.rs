@@ -1,8 +1,8 @@
 //! Rules for strings.
 
-use counterpart_formats::ip_address::is_ipv4;
-use counterpart_formats::protovalidate::{self as formats, IpNetwork};
-use counterpart_formats::uuid::is_uuid;
+use counterpart_core::formats::ip_address::is_ipv4;
+use counterpart_core::formats::protovalidate::{self as formats, IpNetwork};
+use counterpart_core::formats::uuid::is_uuid;
 use prost_types::field_descriptor_proto::Type;
 
 use super::checker::Checker;

@@ -6,9 +6,9 @@ use cel::common::value::CowVal;
 use cel::objects::Opaque;
 use cel::{ExecutionError, FunctionContext, ResolveResult, Value};
 use chrono::{DateTime, SecondsFormat, TimeDelta};
-use counterpart_formats::cel::is_refused_by_go;
-use counterpart_formats::go_url::{self, Url};
-use counterpart_formats::{go_duration, kubernetes, re2};
+use counterpart_core::cel::is_refused_by_go;
+use counterpart_core::formats::go_url::{self, Url};
+use counterpart_core::formats::{go_duration, kubernetes, re2};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 use super::library;

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use cel::common::types::{CelList, CelMap, CelMapKey, CelNull};
 use cel::common::value::Val;
-use counterpart_formats::kubernetes;
+use counterpart_core::formats::kubernetes;
 use k8s_openapi::ByteString;
 use serde::Deserialize as _;
 use serde_json::Value;

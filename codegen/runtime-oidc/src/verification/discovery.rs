@@ -1,7 +1,7 @@
 //! OpenID Connect Discovery: finds the keys of an issuer by its URL, and fetches them.
 
 use super::json;
-use counterpart_formats::ip_address::is_loopback;
+use counterpart_core::formats::ip_address::is_loopback;
 use reqwest::header::LOCATION;
 use reqwest::redirect::{Attempt, Policy};
 use reqwest::{Client, Response, Url};

@@ -3,10 +3,10 @@
 use super::{Client, Credential};
 use crate::clock::Instant;
 use crate::message::RequestSpec;
-use counterpart_formats::forwarding::{IncomingCall, REQUEST_ID, upstream_time};
+use counterpart_core::forwarding::{IncomingCall, REQUEST_ID, upstream_time};
 
 #[doc(inline)]
-pub use counterpart_formats::forwarding::ForwardRequestId;
+pub use counterpart_core::forwarding::ForwardRequestId;
 
 /// The forwarded token's key among the credentials. No security scheme can have this name.
 pub(super) const FORWARDED: &str = "(forwarded)";

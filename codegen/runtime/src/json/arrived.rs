@@ -2,7 +2,7 @@
 //! correct the document, whereas the sender of a request knows what it has sent.
 
 use crate::json::{Invalid, Kind, Mode, Value, ViolationKind, error_text};
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 
 impl Invalid {
     /// Completes `must be a string` with `, but is null`. `json` is the text that was decoded.

@@ -2,7 +2,7 @@
 
 use crate::json::SyntaxError;
 use crate::json::error_text::json as error_text;
-use counterpart_formats::json_escapes::{each, special_bytes};
+use counterpart_core::json_escapes::{each, special_bytes};
 use std::num::NonZeroU64;
 
 /// The next byte that is not white space, without consuming it; 0 at the end.

@@ -1,7 +1,7 @@
 //! Violations of a schema and their texts.
 
 use crate::json::error_text;
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use std::fmt;
 
 /// The maximum number of violations of each kind that are listed. Others are only counted.

@@ -2,7 +2,7 @@
 
 use super::Parameter;
 use super::parts::PartRule;
-pub(crate) use counterpart_formats::media_type::essence;
+pub(crate) use counterpart_core::media_type::essence;
 use std::cmp::Reverse;
 
 /// How the content of a media type is read and written.

@@ -8,7 +8,7 @@ use super::pairs::of_query;
 use super::read_style::Malformed;
 use super::{Parameter, Place, Style};
 use crate::json::{Kind, Tape, Value, Writer};
-use counterpart_formats::{Format, json_pointer};
+use counterpart_core::formats::{Format, json_pointer};
 
 /// Rewrites `ids=1&ids=2` as `ids=1,2` for each comma list that failed because its name is
 /// repeated. Returns `None` if there is no such list.

@@ -6,7 +6,7 @@
 use super::percent::{Keep, Plus, decode, decode_bytes, push};
 use super::template::{Part, parts};
 use super::{Parameter, RequestSpec};
-use counterpart_formats::path_template::PathTemplate;
+use counterpart_core::path_template::PathTemplate;
 use std::fmt::Write;
 
 /// The pattern of a value with any number of segments.

@@ -57,5 +57,5 @@ pub(crate) mod root {
         Selector, Text, Unique, Value, Writer, read,
     };
     pub use crate::types::own;
-    pub use counterpart_formats::Format;
+    pub use counterpart_core::formats::Format;
 }

@@ -1,7 +1,7 @@
 //! Request ids.
 
 #[doc(inline)]
-pub use counterpart_formats::forwarding::is_request_id;
+pub use counterpart_core::forwarding::is_request_id;
 use http::{HeaderMap, HeaderValue};
 use std::hash::{BuildHasher, RandomState};
 use std::sync::LazyLock;

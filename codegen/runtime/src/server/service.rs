@@ -27,7 +27,7 @@ use super::surface::{Operation, ServiceError, Surface};
 use crate::json::Mode;
 use crate::message::draft::correct_length;
 use axum::body::Body;
-use counterpart_formats::coverage;
+use counterpart_core::coverage;
 use http::header::CONTENT_LENGTH;
 use http::request::Parts;
 use http::{Method, Request, Response, StatusCode, Uri, Version};

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 
 use crate::json::encoding::comparable;
 use crate::json::{Encode, Kind, Tape, Value};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 
 /// Hashes the JSON of a value, regardless of the order of properties and the notation of numbers.
 /// Values that are [`same`](crate::__private::same) therefore have the same hash.

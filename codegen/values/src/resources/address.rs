@@ -1,6 +1,6 @@
 //! The path of one resource.
 
-use counterpart_formats::uri::percent_encoded;
+use counterpart_core::formats::uri::percent_encoded;
 use percent_encoding::percent_decode_str;
 
 use super::paths::ItemPath;

@@ -19,7 +19,7 @@ mod paths;
 mod rules;
 
 pub use address::{Address, fits_in_path, percent_decoded};
-pub use counterpart_formats::uri::percent_encoded;
+pub use counterpart_core::formats::uri::percent_encoded;
 pub use envelope::{ENVELOPES, items_in, lists_in, resource_in};
 pub use identity::{Identifier, Identity, Key, find, id_in, key_names};
 pub use kinds::Kinds;

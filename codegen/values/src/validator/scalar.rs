@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::fmt::Display;
 
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_model::{Bound, Integer, JsonType, Literal, Number};
 use serde_json::Value;
 

@@ -4,7 +4,7 @@
 use crate::failure::cause;
 use crate::http::MAX_BODY;
 use crate::json::ValueExt as _;
-use counterpart_formats::{kubernetes, re2};
+use counterpart_core::formats::{kubernetes, re2};
 use regex::{Regex, RegexBuilder};
 use serde_json::{Map, Value, json};
 use std::collections::{HashMap, HashSet};

@@ -1,7 +1,7 @@
 //! Heartbeats, which tell the hub that the provider runs.
 
 use crate::{Error, Provider};
-use counterpart_formats::ip_address::is_loopback;
+use counterpart_core::formats::ip_address::is_loopback;
 use counterpart_hub_protocol::error_text;
 use hub::client::Client;
 use hub::counterpart::client::ReqwestTransport;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::SystemTime;
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_plugin_sdk::Secret;
 use counterpart_plugin_sdk::settings::{error, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};

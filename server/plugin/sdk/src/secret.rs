@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{PoisonError, RwLock};
 
-use counterpart_formats::redaction::{redact, secret_forms};
+use counterpart_core::redaction::{redact, secret_forms};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const REPLACEMENT: &str = "[redacted]";

@@ -14,7 +14,7 @@
 //! assert_eq!((problem.path.as_str(), problem.message.as_str()), ("/port", "expected u16"));
 //! ```
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_grpc::Outcome;
 use plugin::problem::Invalid;
 use plugin::types::{Problem, TargetBlock, problem::Severity};

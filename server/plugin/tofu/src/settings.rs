@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_plugin_sdk::settings::{error, read, warning};
 use counterpart_plugin_sdk::types::{Problem, TargetBlock};
 use counterpart_tofu::{

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use counterpart_formats::redaction::{find_secrets, replace_ranges, secret_forms};
+use counterpart_core::redaction::{find_secrets, replace_ranges, secret_forms};
 
 use crate::secrets::{DISTINCTIVE_LENGTH, Secrets};
 

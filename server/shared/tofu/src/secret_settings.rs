@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_secret_names::{MIN_SECRET, is_secret_name};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

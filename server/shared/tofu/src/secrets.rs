@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use counterpart_formats::redaction::{redact, secret_forms};
+use counterpart_core::redaction::{redact, secret_forms};
 use serde_json::Value;
 
 use crate::state::{Outputs, State};

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use serde_json::{Map, Value, json};
 
 use crate::error::{Error, Problem};

@@ -1,6 +1,6 @@
 //! The tree of a document.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use serde_json::{Number, Value as Json};
 
 use crate::Position;

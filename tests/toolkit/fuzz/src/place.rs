@@ -1,6 +1,6 @@
 //! All places of a body, with the schemas that apply there.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use serde_json::Value;
 
 use crate::{Conjunction, Document, Judge};

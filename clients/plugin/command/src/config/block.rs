@@ -4,7 +4,7 @@
 use std::path::Path;
 use std::sync::OnceLock;
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_yaml::{Entry, Node, Position, Problem, Severity, Value as Yaml};
 use jsonschema::error::ValidationErrorKind;
 use plugin::types::{self, TargetBlock};

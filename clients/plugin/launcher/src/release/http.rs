@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::time::Duration;
 
-use counterpart_formats::ip_address::is_loopback;
+use counterpart_core::formats::ip_address::is_loopback;
 use reqwest::header::{ACCEPT, AUTHORIZATION, LOCATION, RETRY_AFTER};
 use reqwest::redirect::Policy;
 use reqwest::{Client, Response, StatusCode, Url};

@@ -4,8 +4,8 @@ use std::ffi::{OsStr, OsString};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use counterpart_core::formats::ip_address::is_loopback;
 use counterpart_files::directory;
-use counterpart_formats::ip_address::is_loopback;
 use counterpart_secret_names::is_secret_name;
 use reqwest::Url;
 

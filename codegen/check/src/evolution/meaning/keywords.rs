@@ -3,7 +3,7 @@
 
 use std::fmt::Display;
 
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_model::{Bound, Format, Integer, IntegerRepr, Literal, Number, Pattern, Text};
 
 use super::super::data::Kind;

@@ -3,7 +3,7 @@
 //! A schema means the same whether it is written in place, behind a `$ref`, or behind several. So
 //! references are followed until there is a type, and what holds on the way is collected.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::{
     Additional, Array, CursorType, Definition, Enum, Map, Member, Object, OneWay, PatternMembers,
     Pin, Presence, Shape, TaggedUnion, Tuple, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion,

@@ -1,6 +1,6 @@
 //! Finds schemas and references in a document.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::Literal;
 
 /// The tokens of a JSON pointer.

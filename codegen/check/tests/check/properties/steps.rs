@@ -1,6 +1,6 @@
 //! Edits after which a document means the same.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_model::Literal;
 use counterpart_test_support::random::Random;
 

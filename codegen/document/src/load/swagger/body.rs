@@ -8,7 +8,7 @@ use super::parameter::{Encoding, KEYWORDS, Serialization};
 use super::plan::{Plan, Role};
 use super::value::{Object, Value, is_definition, text, texts, values};
 use crate::load::Node;
-use counterpart_formats::media_type::lowercase_essence;
+use counterpart_core::media_type::lowercase_essence;
 use std::collections::HashMap;
 
 const JSON: &str = "application/json";

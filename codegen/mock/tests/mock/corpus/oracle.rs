@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_test_support::examples::yaml;
 use serde_json::{Map, Value, json};
 

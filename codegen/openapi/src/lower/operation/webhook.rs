@@ -8,9 +8,9 @@ use super::super::schema::literal;
 use super::super::selection::Selection;
 use super::naming;
 use super::site::{self, Found, Site};
+use counterpart_core::formats::uri::percent_encoded;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
-use counterpart_formats::uri::percent_encoded;
 use counterpart_model::{Docs, PathPart, PathSegment, PathTemplate};
 
 /// What a webhook has in addition to an operation.

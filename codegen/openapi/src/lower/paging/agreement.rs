@@ -5,7 +5,7 @@
 
 use super::first::Hints;
 use super::fit::{declaration, response_header};
-use counterpart_formats::names::folded;
+use counterpart_core::names::folded;
 use counterpart_model::{Format, Operation, PageInput, Paging, PagingStyle, Text, Type, Types};
 
 #[derive(Clone, Copy, PartialEq, Eq)]

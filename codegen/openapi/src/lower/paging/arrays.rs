@@ -5,8 +5,8 @@ use super::conventions::{ENVELOPES, ITEMS};
 use super::extensions::property;
 use super::fit::is_array;
 use super::rule::PageRule;
+use counterpart_core::names::folded;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
-use counterpart_formats::names::folded;
 use counterpart_model::{Additional, Operation, Shape, Type, Types};
 use std::collections::{HashSet, VecDeque};
 

@@ -8,7 +8,7 @@ use super::agreement::has_url_format;
 use super::extensions::property;
 use super::fit::{is_array, json_request, query, response_header, response_headers};
 use super::rule::PageRule;
-use counterpart_formats::names::folded;
+use counterpart_core::names::folded;
 use counterpart_model::{Docs, Member, Method, Operation, Place, Type, Types};
 
 /// Objects around the properties that describe a page.

@@ -1,8 +1,8 @@
 //! Translates the extensions with which other generators describe pages into rules.
 
 use super::rule::PageRule;
+use counterpart_core::formats::json_pointer::escape;
 use counterpart_document::load::Node;
-use counterpart_formats::json_pointer::escape;
 
 /// The statement of an extension about an operation.
 pub(super) struct Extension {

@@ -3,9 +3,9 @@
 use super::first::Hints;
 use super::rule::{PageRule, Style};
 use crate::lower::media_type::may_be_stream;
+use counterpart_core::formats::json_pointer::unescape;
+use counterpart_core::names::folded;
 use counterpart_diagnostic::nearest_name;
-use counterpart_formats::json_pointer::unescape;
-use counterpart_formats::names::folded;
 use counterpart_model::{
     Docs, HeaderField, Member, Method, Operation, Origin, PageInput, Paging, PagingStyle,
     Parameter, Place, Presence, PropertyPath, Type, Types,

@@ -4,7 +4,7 @@
 use super::arrays::is_remark;
 use super::conventions::{PAGE_COUNTS, mentions};
 use super::fit::{declaration, query};
-use counterpart_formats::names::folded;
+use counterpart_core::names::folded;
 use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Types};
 
 /// Parts of the names of parameters that select a page or its size.

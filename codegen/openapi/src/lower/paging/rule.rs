@@ -1,8 +1,8 @@
 //! A rule for pages, as the user writes it.
 
 use super::fit::path_of;
-use counterpart_formats::json_pointer::is_json_pointer;
-use counterpart_formats::media_type::is_token;
+use counterpart_core::formats::json_pointer::is_json_pointer;
+use counterpart_core::media_type::is_token;
 use counterpart_model::{ListEnd, PageInput};
 use serde::{Deserialize, Deserializer, Serialize};
 

@@ -28,7 +28,7 @@ mod translate;
 pub(super) use failure::Failure;
 
 use super::Options;
-use counterpart_formats::MAX_PATTERN_BYTES;
+use counterpart_core::formats::MAX_PATTERN_BYTES;
 use counterpart_model::{Assertion, Pattern};
 use guards::{Guard, Piece, Split};
 use regex::{Regex, RegexBuilder};

@@ -2,10 +2,10 @@
 
 use super::super::context::Lowering;
 use super::super::schema::Schemas;
+use counterpart_core::formats::json_pointer;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_formats::json_pointer;
 use counterpart_model::{Media, Member, Object, Operation, Status, Type, TypeId};
 
 pub(super) fn object<'s>(schemas: &'s Schemas<'_>, ty: &Type) -> Option<(TypeId, &'s Object)> {

@@ -1,7 +1,7 @@
 //! The rules for one type, such as those in `(buf.validate.field).string`.
 
+use counterpart_core::formats::re2;
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_formats::re2;
 use counterpart_model::rpc::{Field, Literal, Rule, RuleGroup, Scalar};
 use prost_reflect::{DynamicMessage, FieldDescriptor, Value};
 

@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use base64::Engine as _;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use prost_reflect::{EnumDescriptor, Kind, MapKey};
 use serde_json::Number;
 

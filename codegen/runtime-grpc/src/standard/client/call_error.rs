@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::fmt;
 
-use counterpart_formats::erasure;
+use counterpart_core::erasure;
 use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 

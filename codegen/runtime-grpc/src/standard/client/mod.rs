@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use counterpart_formats::forwarding::{IncomingCall, REQUEST_ID, upstream_time};
+use counterpart_core::forwarding::{IncomingCall, REQUEST_ID, upstream_time};
 use futures_core::Stream;
 use prost::Message;
 use tokio::time::Instant;

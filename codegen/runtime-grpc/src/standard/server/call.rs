@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
-use counterpart_formats::forwarding::{IncomingCall, REQUEST_ID};
+use counterpart_core::forwarding::{IncomingCall, REQUEST_ID};
 use tokio::time::Instant;
 use tonic::codegen::http::Uri;
 use tonic::metadata::{KeyAndValueRef, MetadataMap};

@@ -18,7 +18,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll};
 
 use bytes::Bytes;
-use counterpart_formats::coverage::server_type;
+use counterpart_core::coverage::server_type;
 use tokio::sync::Semaphore;
 use tonic::Status;
 use tonic::body::Body;

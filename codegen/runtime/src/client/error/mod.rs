@@ -35,7 +35,7 @@ use super::verdict::Verdict;
 use crate::message::Response;
 use bytes::Bytes;
 #[cfg(feature = "server")]
-use counterpart_formats::erasure;
+use counterpart_core::erasure;
 use http::{HeaderMap, StatusCode};
 use std::any::TypeId;
 use std::fmt;

@@ -7,7 +7,7 @@
 use super::failure::{FailureSign, Grade};
 use crate::json::scan::number_len;
 use crate::json::{Kind, Mode, Value, error_text};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use std::borrow::Cow;
 use std::fmt::LowerExp;
 

@@ -6,7 +6,7 @@
 
 use crate::json::decoding::notes::Attempt;
 use crate::json::{Mode, Value};
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 use std::fmt;
 
 /// While it exists, values are read without tolerance and their violations are discarded.

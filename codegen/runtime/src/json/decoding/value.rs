@@ -3,7 +3,7 @@
 use crate::json::rules::number::{short_float, short_integer};
 use crate::json::scan::number_len;
 use crate::json::{Decode, Number, Tape, Text, ViolationKind, error_text};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use std::borrow::Cow;
 use std::fmt;
 

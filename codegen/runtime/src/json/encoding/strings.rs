@@ -7,7 +7,7 @@
 #![expect(clippy::inline_always, reason = "a function without calls has no registers to save")]
 
 use crate::json::scan::plain_len;
-use counterpart_formats::json_escapes::special_bytes;
+use counterpart_core::json_escapes::special_bytes;
 
 /// The longest string that [`push_short`] writes.
 const SHORT: usize = 32;

@@ -1,7 +1,7 @@
 //! Constant values.
 
 use crate::json::{Encode, Kind, Value, Writer, error_text};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use std::fmt;
 
 /// A constant of the contract: `"git"`, `1`, `true`, `()` for null, or `Pin::Json("1.5")`.

@@ -2,7 +2,7 @@
 //! their properties.
 
 use crate::json::{Kind, Value};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 use std::hash::{BuildHasher, DefaultHasher, Hash, Hasher, RandomState};
 
 impl Value<'_> {

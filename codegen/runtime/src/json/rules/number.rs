@@ -1,7 +1,7 @@
 //! Constraints of numbers, and parsers for their usual notations.
 
 use crate::json::{Value, error_text};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 
 /// The constraints of a number.
 #[derive(Debug, Clone, Copy)]

@@ -3,7 +3,7 @@
 use super::events::SharedPosition;
 use super::{Event, Events};
 use crate::message::body::BodyError;
-use counterpart_formats::forwarding::{IncomingCall, upstream_time};
+use counterpart_core::forwarding::{IncomingCall, upstream_time};
 use futures_core::Stream;
 use std::error::Error;
 use std::future::poll_fn;

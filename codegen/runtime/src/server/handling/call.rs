@@ -7,7 +7,7 @@ use crate::server::context::Context;
 use crate::server::policies::audit::{AuditEntry, AuditOutcome, EventEntry};
 use crate::server::policies::record::{Record, Recorded, Transaction};
 use crate::server::responses::response::write_response;
-use counterpart_formats::forwarding::IncomingCall;
+use counterpart_core::forwarding::IncomingCall;
 use http::{HeaderMap, Uri};
 use std::fmt;
 use std::marker::PhantomData;

@@ -11,7 +11,7 @@ use crate::server::context::Context;
 use crate::server::responses::response::write_response;
 use crate::server::responses::response_check::as_message;
 use crate::server::service::Service;
-use counterpart_formats::erasure::{downcast, erase};
+use counterpart_core::erasure::{downcast, erase};
 use std::error::Error;
 use std::fmt;
 use std::marker::PhantomData;

@@ -6,7 +6,7 @@ use crate::message::fields::FieldFault;
 use crate::message::{InternalCause, Parameter, Place};
 use crate::server::responses::response::HandlerResponse;
 use crate::server::surface::{Fault, Operation, PreparedResponse, ServiceError, Surface};
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use http::HeaderName;
 use http::header::{ALLOW, WWW_AUTHENTICATE};
 use std::fmt;

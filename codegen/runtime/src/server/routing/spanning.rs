@@ -9,7 +9,7 @@ use super::route::{FixedQuery, Found, has_pairs, split_query};
 use crate::message::RequestSpec;
 use crate::message::segments::template_of;
 use crate::server::surface::Operation;
-use counterpart_formats::path_template::PathTemplate;
+use counterpart_core::path_template::PathTemplate;
 use std::cmp::Reverse;
 
 #[derive(Debug)]

@@ -3,7 +3,7 @@
 use crate::json::{Decode, Encode, Value, Writer};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 
 /// Binary data that's sent as padded base64 (RFC 4648).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]

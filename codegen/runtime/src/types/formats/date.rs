@@ -1,8 +1,8 @@
 //! `format: date` and `format: time`.
 
 use super::spellings::Timestamp;
-use counterpart_formats::Format;
-use counterpart_formats::date_time::{is_date, is_time, parse_date};
+use counterpart_core::formats::Format;
+use counterpart_core::formats::date_time::{is_date, is_time, parse_date};
 
 super::validated_string! {
     /// A calendar date, such as `2026-02-28`. Values received by a tolerant client may also include

@@ -3,8 +3,8 @@
 use super::spellings::Timestamp;
 use crate::json::small_string::SmallString;
 use crate::json::{Invalid, ViolationKind};
-use counterpart_formats::Format;
-use counterpart_formats::date_time::{date_from_days, parse_date_time};
+use counterpart_core::formats::Format;
+use counterpart_core::formats::date_time::{date_from_days, parse_date_time};
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};

@@ -5,7 +5,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::str::FromStr;
 
-use counterpart_formats::decimal::Decimal as Exact;
+use counterpart_core::formats::decimal::Decimal as Exact;
 
 use crate::json::scan::number_len;
 use crate::json::{Decode, Encode, Invalid, Number, Value, ViolationKind, Writer};

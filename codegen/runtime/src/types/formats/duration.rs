@@ -1,7 +1,7 @@
 //! `format: duration`.
 
-use counterpart_formats::Format;
-use counterpart_formats::duration::is_duration;
+use counterpart_core::formats::Format;
+use counterpart_core::formats::duration::is_duration;
 
 super::validated_string! {
     /// A duration, such as `P1DT12H`. Values received by a tolerant client can be any string.

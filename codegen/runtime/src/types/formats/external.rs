@@ -1,7 +1,7 @@
 //! Types of other crates: `format: uuid`, `ipv4` and `ipv6`.
 
 use crate::json::{Decode, Encode, Value, Writer};
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 use std::net::{Ipv4Addr, Ipv6Addr};
 use uuid::Uuid;
 

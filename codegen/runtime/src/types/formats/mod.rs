@@ -1,6 +1,6 @@
 //! Rust types of formats, such as [`DateTime`] for `format: date-time`.
 //!
-//! `counterpart-formats` contains the validators, and every format that has no type here.
+//! `counterpart-core` contains the validators, and every format that has no type here.
 
 mod base64;
 mod date;
@@ -20,7 +20,7 @@ pub use duration::Duration;
 pub use uri::Uri;
 
 use crate::json::Value;
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 
 impl Value<'_> {
     /// Whether a string has a format; notes a violation if not.

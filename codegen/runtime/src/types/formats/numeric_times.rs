@@ -3,8 +3,8 @@
 
 use super::DateTime;
 use crate::json::{Kind, Value};
-use counterpart_formats::Format;
-use counterpart_formats::date_time::{is_date, is_time};
+use counterpart_core::formats::Format;
+use counterpart_core::formats::date_time::{is_date, is_time};
 use std::borrow::Cow;
 use std::time::{Duration, UNIX_EPOCH};
 

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
-use counterpart_formats::date_time::{parse_date, parse_date_time};
+use counterpart_core::formats::date_time::{parse_date, parse_date_time};
 use std::net::{Ipv4Addr, Ipv6Addr};
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
 //! `format: uri`.
 
-use counterpart_formats::Format;
-use counterpart_formats::uri::is_uri;
+use counterpart_core::formats::Format;
+use counterpart_core::formats::uri::is_uri;
 
 super::validated_string! {
     /// A URI with a scheme, such as `https://example.com/a?b#c`. Values received by a tolerant

@@ -31,7 +31,7 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::str::FromStr;
 
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 
 use crate::json::scan::number_len;
 use crate::json::{Encode, Writer};

@@ -7,12 +7,12 @@ use std::ops::Bound;
 use std::str::FromStr;
 use std::time::SystemTime;
 
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 
 use super::{Textual, is_number};
 use crate::json::{Number, Value, error_text};
 use crate::types::{Date, DateTime};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 
 /// A few bytes such as `1e-999999999` must not make a type expand them to a billion digits.
 const MAX_EXPONENT: u32 = 1_000;

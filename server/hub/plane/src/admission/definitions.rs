@@ -9,7 +9,7 @@ use crate::names::{is_identifier, is_subdomain};
 use crate::schema::{Schema, property};
 use crate::state::State;
 use crate::versions::Versions;
-use counterpart_formats::re2;
+use counterpart_core::formats::re2;
 use serde_json::{Value, json};
 use std::collections::HashSet;
 

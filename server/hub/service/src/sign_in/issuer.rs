@@ -2,7 +2,7 @@
 
 use super::SignInError;
 use super::transport::Transport;
-use counterpart_formats::ip_address::is_loopback;
+use counterpart_core::formats::ip_address::is_loopback;
 use counterpart_process::Failure;
 use http::{Request, StatusCode};
 use oauth2::url::Url;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use counterpart_build::{Diagnostics, Sources};
+use counterpart_core::formats::json_pointer;
 use counterpart_document::load::{Disk, Kind, Node, Workspace};
-use counterpart_formats::json_pointer;
 use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::random::{Random, sample_or_all, sample_within, seed};
 use counterpart_values::witness::Search;

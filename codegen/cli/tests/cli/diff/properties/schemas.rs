@@ -2,7 +2,7 @@
 //!
 //! Names, limits and values come from short lists, so that keywords and variants often overlap.
 
-use counterpart_formats::json_pointer;
+use counterpart_core::formats::json_pointer;
 use counterpart_test_support::random::Random;
 use serde_json::{Map, Value, json};
 

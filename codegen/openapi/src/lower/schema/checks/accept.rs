@@ -10,8 +10,8 @@ use crate::lower::schema::reading::reader::SchemaReader;
 use crate::lower::schema::reading::type_set::TypeSet;
 use crate::lower::schema::shapes::format::{self, Known};
 use crate::lower::schema::shapes::limits::{is_decimal, short_form};
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_document::load::{Kind, Node};
-use counterpart_formats::decimal::Decimal;
 use counterpart_model::Literal;
 use std::cmp::Ordering;
 

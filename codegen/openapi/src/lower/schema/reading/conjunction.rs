@@ -3,8 +3,8 @@
 use super::facts::{ArrayFacts, End, Facts, Limits, ObjectFacts, TextFacts, Value};
 use super::literal::equal;
 use super::type_set::TypeSet;
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_document::load::Node;
-use counterpart_formats::decimal::Decimal;
 use std::cmp::Ordering;
 use std::collections::HashSet;
 

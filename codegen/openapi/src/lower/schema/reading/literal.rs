@@ -1,7 +1,7 @@
 //! Values in the document, such as defaults and the values of `enum`.
 
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_document::load::{Kind, Node};
-use counterpart_formats::decimal::Decimal;
 use counterpart_model::Literal;
 
 /// The value of a node.

@@ -4,8 +4,8 @@ use super::shape::{Form, LoweredSchema};
 use crate::lower::schema::reading::facts::Facts;
 use crate::lower::schema::reading::lenient::holder_of;
 use crate::lower::schema::{Hint, Schemas, docs, origin};
+use counterpart_core::formats::json_pointer;
 use counterpart_document::load::Node;
-use counterpart_formats::json_pointer;
 use counterpart_model::{
     Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId,
 };

@@ -1,4 +1,4 @@
-//! String formats that the generator supports. `counterpart-formats` contains the rules of each.
+//! String formats that the generator supports. `counterpart-core` contains the rules of each.
 
 use counterpart_model::Format;
 

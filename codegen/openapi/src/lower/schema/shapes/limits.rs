@@ -3,9 +3,9 @@
 use super::shape::LoweredSchema;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{End, Facts};
+use counterpart_core::formats::decimal::Decimal;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_formats::decimal::Decimal;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
 use std::cmp::Ordering;
 

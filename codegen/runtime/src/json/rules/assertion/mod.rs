@@ -7,7 +7,7 @@ mod scalars;
 
 use crate::json::decoding::union::SchemaId;
 use crate::json::{JsonType, Pattern, Value, error_text};
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 use std::collections::BTreeSet;
 
 /// The assertions of a schema, all of which must hold.

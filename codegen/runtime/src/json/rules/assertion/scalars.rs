@@ -2,7 +2,7 @@
 
 use super::{Assertion, violates};
 use crate::json::{JsonType, Kind, Value, error_text};
-use counterpart_formats::decimal::Decimal;
+use counterpart_core::formats::decimal::Decimal;
 
 pub(super) fn holds(value: Value<'_>, rule: &Assertion) -> bool {
     match rule {

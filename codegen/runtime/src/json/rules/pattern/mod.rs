@@ -5,7 +5,7 @@ mod runs;
 
 use crate::json::decoding::value::owned;
 use crate::json::{Value, error_text};
-use counterpart_formats::Format;
+use counterpart_core::formats::Format;
 use std::borrow::Cow;
 
 /// Whether a text has `min` to `max` characters.
@@ -126,7 +126,7 @@ impl Pattern {
     fn is_regex_match(&self, text: &str) -> bool {
         let compile = || {
             regex::RegexBuilder::new(self.rewritten)
-                .size_limit(counterpart_formats::MAX_PATTERN_BYTES)
+                .size_limit(counterpart_core::formats::MAX_PATTERN_BYTES)
                 .build()
                 .ok()
         };

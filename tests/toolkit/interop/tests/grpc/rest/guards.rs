@@ -5,7 +5,7 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
-use counterpart_formats::path_template::{PathTemplate, Segment};
+use counterpart_core::path_template::{PathTemplate, Segment};
 use counterpart_interop_tests::library::grpc::rest::RestLayer;
 use counterpart_interop_tests::library::grpc::{self, Call, Failure, Status, StatusError};
 use counterpart_interop_tests::library::library::{self, Client};

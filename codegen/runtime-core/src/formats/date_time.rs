@@ -145,7 +145,7 @@ pub fn date_from_days(days: i64) -> (i64, i64, i64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check;
+    use crate::formats::check;
 
     #[test]
     fn date_time() {

@@ -1,8 +1,8 @@
 //! `email` (RFC 5321) and `idn-email` (RFC 6531).
 
 use crate::byte_set::ByteSet;
-use crate::hostname::is_hostname;
-use crate::ip_address::{is_ipv4, is_ipv6};
+use crate::formats::hostname::is_hostname;
+use crate::formats::ip_address::{is_ipv4, is_ipv6};
 
 static ATOM: ByteSet = ByteSet::ALPHANUMERIC.with(b"!#$%&'*+-/=?^_`{|}~");
 
@@ -64,7 +64,7 @@ fn is_domain(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::check;
+    use crate::formats::check;
 
     const VALID: &[&str] =
         &["a@b", "a.b@c.example", "\"a b\"@c", "\"a\\\"b\"@c", "a@[1.2.3.4]", "a@[IPv6:::1]"];
@@ -91,7 +91,7 @@ mod tests {
 
     #[test]
     fn the_shortcut_accepts_exactly_the_addresses_of_ascii_atoms() {
-        for text in crate::texts(&["a", "+", ".", "-", "@", " ", "é"], 6) {
+        for text in crate::formats::texts(&["a", "+", ".", "-", "@", " ", "é"], 6) {
             assert_eq!(
                 super::is_usual(&text),
                 text.is_ascii() && super::is_any_form(&text),

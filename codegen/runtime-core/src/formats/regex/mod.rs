@@ -200,7 +200,7 @@ mod tests {
         let valid: Vec<&str> = VALID.split_whitespace().chain(["", " ", "a b"]).collect();
         let invalid: Vec<&str> =
             INVALID.split_whitespace().chain(["(?<a b>c)", "a{1, 2}"]).collect();
-        crate::check(is_regex, &valid, &invalid);
+        crate::formats::check(is_regex, &valid, &invalid);
     }
 
     #[test]

@@ -39,7 +39,7 @@ pub fn is_header_value(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check;
+    use crate::formats::check;
 
     #[test]
     fn identifiers() {

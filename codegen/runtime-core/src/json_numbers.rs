@@ -2,7 +2,7 @@
 //!
 //! ```
 //! let json = br#"{"a1":[1.50,"2"],"b":-3e0}"#;
-//! let numbers: Vec<_> = counterpart_formats::json_numbers::find(json).collect();
+//! let numbers: Vec<_> = counterpart_core::json_numbers::find(json).collect();
 //! assert_eq!(numbers, [(7, "1.50"), (21, "-3e0")]);
 //! ```
 

@@ -5,7 +5,7 @@
 //! replaced together.
 //!
 //! ```
-//! use counterpart_formats::redaction::redact;
+//! use counterpart_core::redaction::redact;
 //!
 //! assert_eq!(redact("got abcdefghi!", ["abcdef", "defghi"], "***"), "got ***!");
 //! ```

@@ -10,7 +10,7 @@
 //! | `\Qa.b\E`, `\101`, `\p{^Greek}` | quoted text, an octal number, a negated class | errors |
 //!
 //! ```
-//! use counterpart_formats::re2::translate;
+//! use counterpart_core::formats::re2::translate;
 //!
 //! assert_eq!(translate(r"^\d+$").unwrap(), "^[0-9]+$");
 //! assert!(translate("(?=a)").is_err());

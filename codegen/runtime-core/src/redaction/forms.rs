@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::json_values::json_values;
-use crate::uri::percent_encoded;
+use crate::formats::uri::percent_encoded;
 
 /// Returns the strings to pass to [`redact`](super::redact) in order to hide a secret.
 ///
@@ -16,7 +16,7 @@ use crate::uri::percent_encoded;
 /// and percent-encoded. Other encodings, such as Base64, aren't covered.
 ///
 /// ```
-/// use counterpart_formats::redaction::{redact, secret_forms};
+/// use counterpart_core::redaction::{redact, secret_forms};
 ///
 /// let forms = secret_forms(r#"{"key":"blue otter"}"#, 4);
 /// assert_eq!(redact("GET /?key=blue%20otter", &forms, "***"), "GET /?key=***");

@@ -24,6 +24,6 @@ mod tests {
         let valid = ["", "YQ==", "YWI=", "YWJj", "YW+/"];
         let invalid =
             ["YQ", "YQ=", "YR==", "YWJ=", "====", "Y===", "YW-_", "YQ==YQ==", "Y Q=", "é==="];
-        crate::check(super::is_base64, &valid, &invalid);
+        crate::formats::check(super::is_base64, &valid, &invalid);
     }
 }

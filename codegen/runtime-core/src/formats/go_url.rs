@@ -1,7 +1,7 @@
 //! URLs as Go's `net/url` reads them, which Kubernetes uses. It normalises nothing, and allows more
 //! characters than RFC 3986.
 
-use crate::ip_address::is_ipv6;
+use crate::formats::ip_address::is_ipv6;
 
 /// The parts of a URL as they are written. Those that it lacks are empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -21,6 +21,6 @@ mod tests {
             "0190c6f0-a2b3-7c4d-8e5f-0123456789ag",
             "{0190c6f0-a2b3-7c4d-8e5f-0123456789ab}",
         ];
-        crate::check(super::is_uuid, &valid, &invalid);
+        crate::formats::check(super::is_uuid, &valid, &invalid);
     }
 }

@@ -2,8 +2,8 @@
 
 use std::net::IpAddr;
 
-use crate::hostname::is_label;
-use crate::ip_address::{self, is_ipv4};
+use crate::formats::hostname::is_label;
+use crate::formats::ip_address::{self, is_ipv4};
 
 /// Whether a string is a host name. It can end with a dot, and its last label is not a number.
 pub fn is_hostname(text: &str) -> bool {
@@ -86,7 +86,7 @@ fn decimal(text: &str) -> Option<u16> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check;
+    use crate::formats::check;
 
     #[test]
     fn hosts() {

@@ -37,7 +37,7 @@ mod tests {
                 && !label.ends_with('-')
                 && (1..=63).contains(&label.len())
         };
-        for text in crate::texts(&["a", &"1".repeat(62), ".", "-", "é"], 6) {
+        for text in crate::formats::texts(&["a", &"1".repeat(62), ".", "-", "é"], 6) {
             assert_eq!(
                 super::is_hostname(&text),
                 text.len() <= 253 && text.split('.').all(is_label),
@@ -51,6 +51,6 @@ mod tests {
         let long = "a".repeat(64);
         let valid = ["localhost", "a-b.example", "xn--4ca", "1"];
         let invalid = ["", "-a", "a-", "a_b", "a.", "a..b", "ö.example", &long];
-        crate::check(super::is_hostname, &valid, &invalid);
+        crate::formats::check(super::is_hostname, &valid, &invalid);
     }
 }

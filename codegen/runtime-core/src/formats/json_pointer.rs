@@ -27,7 +27,7 @@ pub fn is_relative_json_pointer(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::check;
+    use crate::formats::check;
 
     #[test]
     fn tokens() {

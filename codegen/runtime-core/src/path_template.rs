@@ -1,7 +1,7 @@
 //! The path templates of `google.api.http`, such as `/v1/{name=shelves/*/books/*}:archive`.
 //!
 //! ```
-//! use counterpart_formats::path_template::PathTemplate;
+//! use counterpart_core::path_template::PathTemplate;
 //!
 //! let template = PathTemplate::parse("/v1/{name=shelves/*}/files/{path=**}:read").unwrap();
 //! assert_eq!(template.capture("/v1/shelves/7/files/a/b:read"), Some(vec!["shelves/7", "a/b"]));
@@ -193,7 +193,7 @@ mod tests {
 
     #[test]
     fn templates_are_parsed() {
-        crate::check(
+        crate::formats::check(
             |text| PathTemplate::parse(text).is_ok(),
             &["/", "/a/", "/a.B/C", "/a:b", "/{a}:b", "/{a.b=c/*}/**", "/{a=**}/{b}", "/a:b/c"],
             &[

@@ -2,7 +2,7 @@
 //! that of OpenAPI.
 //!
 //! ```
-//! use counterpart_formats::{Format, kubernetes};
+//! use counterpart_core::formats::{Format, kubernetes};
 //!
 //! assert!(kubernetes::allows("duration", "1h30m"));
 //! assert!(!Format::Duration.is_match("1h30m"));
@@ -10,8 +10,8 @@
 
 use std::net::{IpAddr, Ipv6Addr};
 
-use crate::date_time::is_date;
-use crate::{go_duration, go_url};
+use crate::formats::date_time::is_date;
+use crate::formats::{go_duration, go_url};
 
 const SECOND: i64 = 1_000_000_000;
 

@@ -23,7 +23,7 @@ pub fn is_loopback(host: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::check;
+    use crate::formats::check;
 
     #[test]
     fn ipv4() {

@@ -3,7 +3,7 @@
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::byte_set::ByteSet;
-use crate::ip_address::is_ipv6;
+use crate::formats::ip_address::is_ipv6;
 
 static SCHEME: ByteSet = ByteSet::ALPHANUMERIC.with(b"+-.");
 /// Unreserved characters and sub-delimiters.
@@ -198,7 +198,7 @@ pub fn percent_encoded(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::check;
+    use crate::formats::check;
 
     const URIS: &[&str] = &[
         "https://a@b.example:80/c%20d?e#f",
@@ -241,7 +241,9 @@ mod tests {
     fn the_shortcut_accepts_only_uris() {
         use super::{Characters, is_any_absolute, is_usual};
         assert!(is_usual("https://a.example:80/b%20c/@d?e=/?#f?"));
-        for rest in crate::texts(&["a", "1", ":", "/", "?", "#", "@", "%", "%C3", "[", "é"], 4) {
+        for rest in
+            crate::formats::texts(&["a", "1", ":", "/", "?", "#", "@", "%", "%C3", "[", "é"], 4)
+        {
             for text in ["a://", "a://b/", "1://", "a:", ""].map(|start| format!("{start}{rest}")) {
                 let kinds = [Characters::Ascii, Characters::AsciiWithZones, Characters::Unicode];
                 assert!(

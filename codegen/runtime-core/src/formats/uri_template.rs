@@ -47,6 +47,6 @@ mod tests {
     fn uri_template() {
         let valid = ["", "/a/{b}", "/a/{b,c:3}{?d*}", "{+e:30}", "{a.b}", "%20"];
         let invalid = ["{", "}", "{}", "{a b}", "{a:0}", "{a:10000}", "{a*:3}", "a b", "%2"];
-        crate::check(super::is_uri_template, &valid, &invalid);
+        crate::formats::check(super::is_uri_template, &valid, &invalid);
     }
 }

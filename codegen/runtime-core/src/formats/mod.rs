@@ -1,6 +1,5 @@
 //! The rules for one string or number: formats such as `date-time`, those of
-//! [Kubernetes](kubernetes), patterns, exact [decimal numbers](decimal), and the
-//! [removal of secrets](redaction).
+//! [Kubernetes](kubernetes), patterns, and exact [decimal numbers](decimal).
 //!
 //! The generator validates defaults with the same code that generated crates use for received
 //! values, so that the two always agree.
@@ -10,48 +9,28 @@
 //! get.
 //!
 //! ```
-//! use counterpart_formats::Format;
+//! use counterpart_core::formats::Format;
 //!
 //! let date = Format::from_name("date").unwrap();
 //! assert!(date.is_match("2024-02-29"));
 //! assert!(!date.is_match("2023-02-29"));
 //! ```
 
-#![warn(missing_docs)]
-
 pub mod base64;
-mod byte_set;
-#[doc(hidden)]
-pub mod cel;
-#[doc(hidden)]
-pub mod coverage;
 pub mod date_time;
 pub mod decimal;
 pub mod duration;
 pub mod email;
-#[doc(hidden)]
-pub mod erasure;
-#[doc(hidden)]
-pub mod forwarding;
 #[doc(hidden)]
 pub mod go_duration;
 #[doc(hidden)]
 pub mod go_url;
 pub mod hostname;
 pub mod ip_address;
-#[doc(hidden)]
-pub mod json_escapes;
-pub mod json_numbers;
 pub mod json_pointer;
 pub mod kubernetes;
-#[doc(hidden)]
-pub mod media_type;
-#[doc(hidden)]
-pub mod names;
-pub mod path_template;
 pub mod protovalidate;
 pub mod re2;
-pub mod redaction;
 pub mod regex;
 pub mod uri;
 pub mod uri_template;
@@ -152,7 +131,7 @@ impl Format {
 
 /// Tests a validator with strings that it accepts and strings that it rejects.
 #[cfg(test)]
-fn check(is_valid: fn(&str) -> bool, valid: &[&str], invalid: &[&str]) {
+pub(crate) fn check(is_valid: fn(&str) -> bool, valid: &[&str], invalid: &[&str]) {
     for text in valid {
         assert!(is_valid(text), "rejected {text:?}");
     }

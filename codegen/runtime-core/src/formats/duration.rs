@@ -96,7 +96,7 @@ mod tests {
             "", "P", "PT", "P1", "P1YT", "P1Y2D", "PT1H2S", "PT1M1H", "P2D1Y", "P1D1D", "P1W1D",
             "P1WT1H", "P1S", "1D", "P১Y", "PT0.5S", "P-1D", "pt1s", "P1é",
         ];
-        crate::check(is_duration, &valid, &invalid);
+        crate::formats::check(is_duration, &valid, &invalid);
     }
 
     #[test]

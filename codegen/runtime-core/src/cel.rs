@@ -1,6 +1,6 @@
 //! The conversions of text in CEL, as its implementation in Go has them.
 
-use crate::date_time::is_date_time;
+use crate::formats::date_time::is_date_time;
 
 /// Returns true if a conversion such as `uint` fails for a text that the parsers of Rust and chrono
 /// accept.

@@ -1,7 +1,7 @@
 //! Decimal numbers, for exact comparisons and multiples.
 //!
 //! ```
-//! use counterpart_formats::decimal::Decimal;
+//! use counterpart_core::formats::decimal::Decimal;
 //!
 //! let cent = Decimal::parse("0.01");
 //! assert!(Decimal::parse("1234567.89").is_multiple(&cent));

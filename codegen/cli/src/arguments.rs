@@ -209,7 +209,7 @@ pub(crate) struct CrateOptions {
     #[arg(long, hide = true, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Where to get the `counterpart`, `counterpart-grpc` and `counterpart-kube` dependencies: a
-    /// version (`0.2`), a git URL (`https://…` or `https://…#REVISION`), or the path to the
+    /// version (`0.3`), a git URL (`https://…` or `https://…#REVISION`), or the path to the
     /// `counterpart` crate [default: the source this CLI was installed from]
     ///
     /// A copied binary, such as one from an archive, may not know its source. In that case it uses

@@ -4,7 +4,7 @@
 /// with a message that ends in `$fix`. Generated code calls it once.
 ///
 /// ```
-/// counterpart_grpc::generated_for!("0.2", "run `cargo xtask regenerate` again");
+/// counterpart_grpc::generated_for!("0.3", "run `cargo xtask regenerate` again");
 /// ```
 ///
 /// ```compile_fail
@@ -13,12 +13,12 @@
 #[doc(hidden)]
 #[macro_export]
 macro_rules! generated_for {
-    ("0.2", $fix:literal) => {};
+    ("0.3", $fix:literal) => {};
     ($other:literal, $fix:literal) => {
         compile_error!(concat!(
             "this code was generated for `counterpart-grpc` ",
             $other,
-            ", but it is compiled with `counterpart-grpc` 0.2: ",
+            ", but it is compiled with `counterpart-grpc` 0.3: ",
             $fix
         ));
         // The compiler would go on to report each missing item, and bury the message. A file that

@@ -19,4 +19,4 @@ pub mod types;
 /// The runtime crate, re-exported for use in handlers and client code.
 pub use counterpart;
 
-counterpart::generated_for!("0.2", "run `cargo xtask regenerate` again");
+counterpart::generated_for!("0.3", "run `cargo xtask regenerate` again");

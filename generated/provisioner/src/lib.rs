@@ -67,7 +67,7 @@ pub use self::taxonomy::TAXONOMY;
 /// The runtime crate, re-exported for use in handlers and client code.
 pub use counterpart;
 
-counterpart::generated_for!("0.2", "run `cargo xtask regenerate` again");
+counterpart::generated_for!("0.3", "run `cargo xtask regenerate` again");
 
 /// The server URLs listed in the contract.
 pub const SERVERS: &[&str] = &["/"];

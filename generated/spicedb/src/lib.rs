@@ -39,4 +39,4 @@ pub use counterpart_grpc;
 #[cfg(feature = "serde")]
 include!("proto-json.rs");
 
-counterpart_grpc::generated_for!("0.2", "run `cargo xtask regenerate` again");
+counterpart_grpc::generated_for!("0.3", "run `cargo xtask regenerate` again");

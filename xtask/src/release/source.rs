@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::workspace::{self, Outcome, git};
 
-pub(super) const LAST_RELEASE: &str = "769c0acf";
+pub(super) const LAST_RELEASE: &str = "29296e9e";
 
 /// Writes the sources to a folder below this one, and returns its path.
 pub(super) fn export_release(commit: &str, folder: &Path) -> Outcome<PathBuf> {

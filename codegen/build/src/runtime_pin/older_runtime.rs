@@ -31,6 +31,7 @@ const RELEASED_COMMITS: &[(&str, &str)] = &[
     ("5ef1a01e7d4a607384fc47c87bf151db79abdd3f", "0.1.10"),
     ("4973a093f2ac8dbf8f74c3dea9acbba5a17dce7e", "0.1.11"),
     ("769c0acfbc88913100da13a3417cb86bed5356ab", "0.1.12"),
+    ("29296e9e736ebd5a0f46ffb90152c78ebf313241", "0.2.0"),
 ];
 
 /// A runtime that is known to be older than the generator.

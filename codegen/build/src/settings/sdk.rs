@@ -22,7 +22,7 @@ impl Build {
     /// ```no_run
     /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
     ///
-    /// let runtime = Runtime::Version("0.2".to_owned());
+    /// let runtime = Runtime::Version("0.3".to_owned());
     /// let package = Package { name: "pets".to_owned(), runtime, membership: Membership::Plain };
     /// let build = Build::new("pets.yaml").layout(Layout::Crate(package)).sdk();
     /// let build = build.package_key("license", r#""MIT""#);

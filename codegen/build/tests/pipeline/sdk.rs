@@ -17,7 +17,7 @@ fn build(name: &str, lines: &[&str]) -> Build {
     std::fs::create_dir_all(&folder).unwrap();
     let document = folder.join(format!("{name}.yaml"));
     std::fs::write(&document, format!("openapi: 3.1.0\n{}\n", lines.join("\n"))).unwrap();
-    let runtime = Runtime::Version("0.2".to_owned());
+    let runtime = Runtime::Version("0.3".to_owned());
     Build::new(document).layout(Layout::Crate(Package {
         name: name.to_owned(),
         runtime,

@@ -28,7 +28,7 @@ components: {{ schemas: {{ Category: {{ type: object, properties: {{ {properties
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("refinement-{name}.yaml"));
     std::fs::write(&path, text).unwrap();
 
-    let runtime = Runtime::Version("0.2".to_owned());
+    let runtime = Runtime::Version("0.3".to_owned());
     let package = Package { name: "shop".to_owned(), runtime, membership: Membership::Plain };
     Build::new(path).layout(Layout::Crate(package)).sides(Sides::Client)
 }

@@ -40,7 +40,7 @@ fn project(name: &str, keys: &str) -> PathBuf {
     let root = folder(name);
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
     write_if_changed(&root.join("openapi.yaml"), DOCUMENT);
-    let head = "document = '../openapi.yaml'\nruntime = '0.2'\nonly = 'client'";
+    let head = "document = '../openapi.yaml'\nruntime = '0.3'\nonly = 'client'";
     write_if_changed(&root.join("api/counterpart.toml"), &format!("{head}\n{keys}\n"));
     root
 }

@@ -189,7 +189,7 @@ fn other_commands_find_the_crate_and_ignore_its_key() {
 
 #[test]
 fn replacing_a_crate_from_0_1_warns_once() {
-    let version_check = ("api/src/lib.rs", "generated_for!(\"0.2\"", "generated_for!(\"0.1\"");
+    let version_check = ("api/src/lib.rs", "generated_for!(\"0.3\"", "generated_for!(\"0.1\"");
     // A CRD crate has no version check, but only had this feature with `v1`.
     let feature = ("api/Cargo.toml", "[features]\n", "[features]\nserde = []\n");
     for (contract, (file, current, earlier)) in

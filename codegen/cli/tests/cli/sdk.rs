@@ -42,7 +42,7 @@ fn notes(printed: &str) -> Vec<&str> {
 #[test]
 fn an_sdk_is_a_tolerant_client_that_can_be_published() {
     let folder = folder("sdk-new");
-    let printed = run(&folder, "generate openapi.yaml -o pets --sdk --runtime 0.2", 0);
+    let printed = run(&folder, "generate openapi.yaml -o pets --sdk --runtime 0.3", 0);
     assert_eq!(notes(&printed), ["crates.io requires `license` or `license-file` in `[package]`"]);
     let saved = read(&folder, "counterpart.toml");
     assert!(saved.contains("sdk = true\n"), "{saved}");
@@ -154,7 +154,7 @@ fn the_runtime_of_a_publishable_crate_has_a_version_in_every_language() {
 
 #[test]
 fn notes_name_what_crates_io_would_refuse() {
-    let options = "document = '../openapi.yaml'\nsdk = true\nruntime = '0.2'\ndependencies.geo.path = '../geo'\n\
+    let options = "document = '../openapi.yaml'\nsdk = true\nruntime = '0.3'\ndependencies.geo.path = '../geo'\n\
                    [package]\nlicense = 'MIT'\nkeywords = ['a', 'b', 'c', 'd', 'c++', 'pet shop']";
     let printed = run(&project("sdk-notes", options), "generate -o pets", 0);
     let starts: Vec<&str> =

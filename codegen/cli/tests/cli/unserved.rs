@@ -164,7 +164,7 @@ fn crates_that_the_run_restores_are_told_apart() {
     let root = init(package("unserved-restored"), SHOP);
     for name in ["next", "other"] {
         write_if_changed(&root.join(format!("{name}.proto")), SHOP);
-        run(&root, &format!("init {name}.proto --name {name} -o {name} --runtime 0.2"), 0);
+        run(&root, &format!("init {name}.proto --name {name} -o {name} --runtime 0.3"), 0);
     }
     let code = "impl other::shop::Handlers for App {} fn f() { next::shop::service(App); }";
     write_if_changed(&root.join("src/main.rs"), &format!("{SERVED_SHOP}{code}"));

@@ -146,7 +146,7 @@ fn more_crates_need_no_more_searches() {
 
     let [one, two] = ["stock", "store"].map(|name| {
         write_if_changed(&root.join(format!("{name}.proto")), PROTO);
-        run(&root, &format!("init {name}.proto --runtime 0.2"), 0);
+        run(&root, &format!("init {name}.proto --runtime 0.3"), 0);
         ["--workspace", "--check", "--handlers"].map(searches)
     });
     assert!(!one.contains(&0));

@@ -13,7 +13,7 @@
 //! # Hidden is not unstable
 //!
 //! Users commit generated crates, and update the runtime without generating again. So whatever a
-//! 0.2 release has generated must compile with every later version of 0.2: each form of a macro and
+//! 0.3 release has generated must compile with every later version of 0.3: each form of a macro and
 //! each hidden item that it names stays. What only the expansion of a macro names may change with
 //! that macro.
 

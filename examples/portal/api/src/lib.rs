@@ -43,4 +43,4 @@ pub use self::taxonomy::TAXONOMY;
 /// The runtime crate, re-exported for use in handlers and client code.
 pub use counterpart;
 
-counterpart::generated_for!("0.2", "run `counterpart generate` again");
+counterpart::generated_for!("0.3", "run `counterpart generate` again");

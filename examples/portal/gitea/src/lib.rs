@@ -34,7 +34,7 @@ pub use self::taxonomy::TAXONOMY;
 /// The runtime crate, re-exported for use in handlers and client code.
 pub use counterpart;
 
-counterpart::generated_for!("0.2", "run `counterpart generate` again");
+counterpart::generated_for!("0.3", "run `counterpart generate` again");
 
 /// The server URLs listed in the contract.
 pub const SERVERS: &[&str] = &["/api/v1"];

@@ -187,14 +187,14 @@ async fn a_stream_lets_other_tasks_run_after_an_expensive_message() {
 fn only_a_crate_with_such_rules_has_the_feature() {
     let has_feature = |file: &str| {
         let protos = root().join("tests/toolkit/validation/protos");
-        let runtime = Runtime::Version("0.2".to_owned());
+        let runtime = Runtime::Version("0.3".to_owned());
         let package = Package { name: "api".to_owned(), runtime, membership: Membership::Plain };
         let build = Build::new(protos.join(file)).include(protos);
         let build =
             build.include(root().join("tests/toolkit/protos")).layout(Layout::Crate(package));
         let files = build.generate(&mut |_| ()).unwrap().into_product().files;
         let manifest = files.iter().find(|file| file.path == "Cargo.toml").unwrap();
-        manifest.text.contains(r#"counterpart-grpc = { version = "0.2", features = ["cel"] }"#)
+        manifest.text.contains(r#"counterpart-grpc = { version = "0.3", features = ["cel"] }"#)
     };
     assert!(has_feature("booking.proto"));
     assert!(!has_feature("old.proto"));

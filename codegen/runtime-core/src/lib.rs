@@ -2,8 +2,9 @@
 //!
 //! - [`formats`] validates a single string or number.
 //! - [`redaction`] removes secrets from text.
-//! - The hidden modules let the HTTP and gRPC runtimes work together, although neither depends on
-//!   the other.
+//! - `guards` decides the safeguards of both the HTTP and the gRPC runtime.
+//! - The other hidden modules let those runtimes work together, although neither depends on the
+//!   other.
 
 #![warn(missing_docs)]
 
@@ -17,6 +18,8 @@ pub mod erasure;
 pub mod formats;
 #[doc(hidden)]
 pub mod forwarding;
+#[doc(hidden)]
+pub mod guards;
 #[doc(hidden)]
 pub mod json_escapes;
 pub mod json_numbers;

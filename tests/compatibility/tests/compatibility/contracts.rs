@@ -24,6 +24,7 @@ fn upgrade(sample: &Sample, directory: &str) {
     let stored = sample.read(&file);
     let is_outdated = |line: &&str| {
         line.starts_with("runtime = \"^0.1")
+            || line.starts_with("runtime = \"^0.2")
             || (line.starts_with("interface = ") && !line.contains("v4"))
     };
     let kept: Vec<&str> = stored.lines().filter(|line| !is_outdated(line)).collect();
@@ -185,6 +186,39 @@ fn stored_exclusions_and_query_method_select_the_same_operations() {
     let methods = ["search_orders", "audit_orders", "delete_orders", "place_order"];
     let generated = methods.map(|method| client.contains(&format!("fn {method}(")));
     assert_eq!(generated, [true, false, false, true], "{client}");
+}
+
+/// `init --runtime 0.2` saved the requirement.
+#[test]
+fn a_stored_requirement_on_an_earlier_runtime_is_refused() {
+    let sample = Sample::open("29296e9e", "generator");
+    let refused = sample.command("counterpart generate --output metering/meter").output().unwrap();
+
+    let text = String::from_utf8_lossy(&refused.stderr);
+    assert_eq!(refused.status.code(), Some(2), "{text}");
+    assert!(text.contains("requires `^0.2`"), "{text}");
+    assert!(!sample.path("metering/meter/Cargo.toml").exists());
+}
+
+/// Each edit is in a file that the contract refers to or imports.
+#[test]
+fn snapshots_of_an_openapi_and_a_proto_service_are_compared() {
+    let sample = Sample::open("29296e9e", "generator");
+    for (directory, file, old, new, expected) in [
+        ("shipping/parcels", "shipping/contract/models.yaml", "40", "20", "from 40 to 20"),
+        ("metering/meter", "metering/contract/units.proto", "UNIT_GALLON = 2;", "", "`GALLON`"),
+    ] {
+        upgrade(&sample, directory);
+        let versions = sample.read(&format!("{directory}/src/version.rs"));
+        assert!(versions.contains("struct V1_0_0"), "{versions}");
+
+        sample.replace(file, old, new);
+        let generate = format!("counterpart generate --output {directory}");
+        let refused = sample.command(&generate).output().unwrap();
+        let text = String::from_utf8_lossy(&refused.stderr);
+        assert_eq!(refused.status.code(), Some(1), "{text}");
+        assert!(text.contains("CP3001") && text.contains(expected), "{text}");
+    }
 }
 
 fn product(project: &Project) -> Product {

@@ -204,6 +204,26 @@ fn the_control_plane_returns_to_a_state_that_the_release_kept() {
     assert_eq!(difference(&expected, &sample.run_json("counterpart-control status --json")), None);
 }
 
+/// The plan has `(sensitive)` in place of a URL's password, which only the application file has.
+#[test]
+fn a_saved_plan_with_a_masked_password_applies_the_real_one() {
+    let mut sample = Sample::open("29296e9e", "saved-plan");
+    let _provisioner =
+        sample.serve_provisioner("serve --listen 127.0.0.1:0 --directories folders", "");
+    let apply = "counterpart-control apply next.plan";
+
+    sample.replace("application.yaml", "sample-secret", "other-secret");
+    let refused = sample.command(apply).output().unwrap();
+    let text = String::from_utf8_lossy(&refused.stderr);
+    assert_eq!(refused.status.code(), Some(2), "{text}");
+    assert!(text.contains("the saved plan is stale"), "{text}");
+
+    sample.replace("application.yaml", "other-secret", "sample-secret");
+    sample.run(apply);
+    let note = sample.read("folders/uploads_a0f243c35577d8175ffb99f1b5e3f5d7.note");
+    assert_eq!(note, "postgres://app:sample-secret@db.invalid/app");
+}
+
 /// The state has the moved resource `pictures`, and the application file adds `thumbnails`.
 fn continue_control_plane(mut sample: Sample, apply: &str) {
     check_state(&sample, "counterpart-control");

@@ -1,9 +1,5 @@
-//! Cuts calls off, and notices that they were: tonic reports that like a response of the server or
-//! the end of a request.
+//! Cuts calls off, and notices that they were: tonic reports that like a response of the server.
 
-use http_body_util::BodyExt;
-use http_body_util::combinators::MapErr;
-use tonic::codegen::{Body, http};
 use tonic::{CancellationHandle, Request, Status};
 
 /// Stops a request stream. The connection would otherwise keep sending it after the caller has lost
@@ -34,14 +30,4 @@ pub(crate) fn is_local(status: &Status) -> bool {
     let interrupted = status.message().starts_with("protocol error: missing grpc-status trailer")
         || status.message() == "Unexpected EOF decoding stream.";
     std::error::Error::source(status).is_some() || interrupted
-}
-
-type NoticingBody<B> = MapErr<B, fn(<B as Body>::Error) -> Status>;
-
-/// tonic reports a cancelled request stream as complete, so a handler would store half of an
-/// upload. Other errors of the body reach the handler.
-#[doc(hidden)]
-pub fn noticing_cancellation<B: Body>(request: http::Request<B>) -> http::Request<NoticingBody<B>> {
-    let cut_off: fn(B::Error) -> Status = |_| Status::aborted("the request stream was cut off");
-    request.map(|body| body.map_err(cut_off))
 }

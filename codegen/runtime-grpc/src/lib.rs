@@ -124,7 +124,9 @@
 mod bindings;
 mod call_labels;
 mod coverage;
+mod decoded_size;
 mod descriptor_set;
+mod frames;
 mod interruption;
 // Only for generated code.
 #[cfg(feature = "serde")]
@@ -136,12 +138,12 @@ pub mod listener;
 pub mod metrics;
 pub mod propagation;
 mod proxies;
+mod receiving;
 mod redacted;
 #[cfg(feature = "rest")]
 pub mod rest;
 #[cfg(feature = "server")]
 pub mod serving;
-#[cfg(feature = "server")]
 mod shared_port;
 mod span;
 pub mod standard;
@@ -157,9 +159,8 @@ pub mod __private {
     pub use crate::bindings::Binding;
     pub use crate::coverage::served_by;
     pub use crate::descriptor_set::DescriptorPart;
-    pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
-    pub use crate::strict::codec::{ClientCodec, OneResponseCodec, ServerCodec, ValidatingCodec};
+    pub use crate::strict::codec::{ClientCodec, OneResponseCodec};
     pub use crate::strict::problem::{ErrorFields, duration};
 }
 
@@ -167,16 +168,16 @@ pub use bindings::RestBindings;
 pub use strict::call::Call;
 pub use strict::call_error::{CallError, TransportError};
 pub use strict::client::RequestStream;
-pub use strict::codec::Inbound;
 pub use strict::contract::{Code, Effect, Method, Outcome, RetryRule};
 pub use strict::contract_violation::ContractViolation;
 pub use strict::event_sender::{EventHead, EventMessage, EventSender};
 pub use strict::interrupted::Interrupted;
 pub use strict::message_sender::{ResponseBody, Sender};
 pub use strict::problem::{ErrorDetail, MethodError, Problem};
-pub use strict::receiver::Receiver;
+pub use strict::receiver::{Inbound, Receiver};
 pub use strict::response_stream::{EventStream, MessageStream, ReceivedEvent};
 pub use strict::retry_policy::RetryPolicy;
+pub use strict::service::Server;
 #[doc(hidden)]
 pub use strict::{client, server};
 

@@ -11,6 +11,7 @@
 )]
 pub mod client;
 pub mod code;
+mod descriptors;
 pub mod events;
 pub mod method;
 pub mod operations;

@@ -4,10 +4,9 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart_grpc::{Call, Inbound};
+use counterpart_grpc::Call;
 use std::future::Future;
 use std::sync::Arc;
-use tonic::{Request, Response, Status};
 use super::{events, operations, types};
 use super::transport::deploy_server;
 
@@ -39,17 +38,22 @@ pub struct DeployAdapter<S> {
 /// Creates a service that you can pass to `tonic::transport::Server::add_service`.
 pub fn deploy<S: Deploy>(handlers: S) -> deploy_server::DeployServer<DeployAdapter<S>> {
     let adapter = DeployAdapter { handlers: Arc::new(handlers) };
-    deploy_server::DeployServer::new(adapter).max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE)
+    counterpart_grpc::Server::new(adapter, &super::descriptors::MESSAGE_SIZES)
 }
 
-#[tonic::async_trait]
-impl<S: Deploy> deploy_server::Deploy for DeployAdapter<S> {
-    type DeployAppPhaseStream = counterpart_grpc::ResponseBody<types::DeployAppPhaseEvent>;
+impl<S: Deploy> counterpart_grpc::server::Routes for DeployAdapter<S> {
+    const SERVICE: &'static str = deploy_server::SERVICE_NAME;
 
-    async fn deploy_app_phase(
+    fn route(
         &self,
-        request: Request<Inbound<types::DeployAppPhaseRequest>>,
-    ) -> Result<Response<Self::DeployAppPhaseStream>, Status> {
-        counterpart_grpc::serve!(events self, Deploy::deploy_app_phase, request, sender)
+        exchange: counterpart_grpc::server::Exchange,
+    ) -> counterpart_grpc::server::ResponseFuture {
+        match exchange.path() {
+            "/provider.v1.Deploy/DeployAppPhase" => counterpart_grpc::serve!(
+                events self, Deploy::deploy_app_phase,
+                exchange.one::<types::DeployAppPhaseRequest, types::DeployAppPhaseEvent>(|_| Ok(())), sender
+            ),
+            _ => exchange.unknown(),
+        }
     }
 }

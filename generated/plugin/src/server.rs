@@ -4,10 +4,9 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart_grpc::{Call, Inbound};
+use counterpart_grpc::Call;
 use std::future::Future;
 use std::sync::Arc;
-use tonic::{Request, Response, Status};
 use super::{events, operations, types, version};
 use super::transport::provider_server;
 
@@ -197,138 +196,82 @@ pub struct ProviderAdapter<S> {
 /// Creates a service that you can pass to `tonic::transport::Server::add_service`.
 pub fn provider<S: Provider>(handlers: S) -> provider_server::ProviderServer<ProviderAdapter<S>> {
     let adapter = ProviderAdapter { handlers: Arc::new(handlers) };
-    provider_server::ProviderServer::new(adapter).max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE)
+    counterpart_grpc::Server::new(adapter, &super::descriptors::MESSAGE_SIZES)
 }
 
-#[tonic::async_trait]
-impl<S: Provider> provider_server::Provider for ProviderAdapter<S> {
-    async fn describe(
+impl<S: Provider> counterpart_grpc::server::Routes for ProviderAdapter<S> {
+    const SERVICE: &'static str = provider_server::SERVICE_NAME;
+
+    fn route(
         &self,
-        request: Request<Inbound<types::DescribeRequest>>,
-    ) -> Result<Response<types::DescribeResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::describe, request)
-    }
-
-    async fn validate_config(
-        &self,
-        request: Request<Inbound<types::ValidateConfigRequest>>,
-    ) -> Result<Response<types::ValidateConfigResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::validate_config, request)
-    }
-
-    async fn plan(
-        &self,
-        request: Request<Inbound<types::PlanRequest>>,
-    ) -> Result<Response<types::PlanResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::plan, request)
-    }
-
-    type PreviewStream = counterpart_grpc::ResponseBody<types::PreviewEvent>;
-
-    async fn preview(
-        &self,
-        request: Request<Inbound<types::StackRequest>>,
-    ) -> Result<Response<Self::PreviewStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::preview, request, sender)
-    }
-
-    type ApplyStream = counterpart_grpc::ResponseBody<types::ApplyEvent>;
-
-    async fn apply(
-        &self,
-        request: Request<Inbound<types::StackRequest>>,
-    ) -> Result<Response<Self::ApplyStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::apply, request, sender)
-    }
-
-    type DestroyStream = counterpart_grpc::ResponseBody<types::DestroyEvent>;
-
-    async fn destroy(
-        &self,
-        request: Request<Inbound<types::StackRequest>>,
-    ) -> Result<Response<Self::DestroyStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::destroy, request, sender)
-    }
-
-    type RefreshStream = counterpart_grpc::ResponseBody<types::RefreshEvent>;
-
-    async fn refresh(
-        &self,
-        request: Request<Inbound<types::StackRequest>>,
-    ) -> Result<Response<Self::RefreshStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::refresh, request, sender)
-    }
-
-    async fn outputs(
-        &self,
-        request: Request<Inbound<types::OutputsRequest>>,
-    ) -> Result<Response<types::OutputsResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::outputs, request)
-    }
-
-    async fn redacted_outputs(
-        &self,
-        request: Request<Inbound<types::OutputsRequest>>,
-    ) -> Result<Response<types::RedactedOutputsResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::redacted_outputs, request)
-    }
-
-    async fn status(
-        &self,
-        request: Request<Inbound<types::StatusRequest>>,
-    ) -> Result<Response<types::StatusResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::status, request)
-    }
-
-    type LogsStream = counterpart_grpc::ResponseBody<types::LogsEvent>;
-
-    async fn logs(
-        &self,
-        request: Request<Inbound<types::LogsRequest>>,
-    ) -> Result<Response<Self::LogsStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::logs, request, sender)
-    }
-
-    type ExecStream = counterpart_grpc::ResponseBody<types::ExecEvent>;
-
-    async fn exec(
-        &self,
-        request: Request<tonic::Streaming<Inbound<types::ExecInput>>>,
-    ) -> Result<Response<Self::ExecStream>, Status> {
-        counterpart_grpc::serve!(duplex_events self, Provider::exec, request, sender)
-    }
-
-    type BackupStream = counterpart_grpc::ResponseBody<types::BackupEvent>;
-
-    async fn backup(
-        &self,
-        request: Request<Inbound<types::BackupRequest>>,
-    ) -> Result<Response<Self::BackupStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::backup, request, sender)
-    }
-
-    type RestoreStream = counterpart_grpc::ResponseBody<types::RestoreEvent>;
-
-    async fn restore(
-        &self,
-        request: Request<Inbound<types::RestoreRequest>>,
-    ) -> Result<Response<Self::RestoreStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::restore, request, sender)
-    }
-
-    type TeardownStream = counterpart_grpc::ResponseBody<types::TeardownEvent>;
-
-    async fn teardown(
-        &self,
-        request: Request<Inbound<types::TeardownRequest>>,
-    ) -> Result<Response<Self::TeardownStream>, Status> {
-        counterpart_grpc::serve!(events self, Provider::teardown, request, sender)
-    }
-
-    async fn refresh_credentials(
-        &self,
-        request: Request<Inbound<types::RefreshCredentialsRequest>>,
-    ) -> Result<Response<types::RefreshCredentialsResponse>, Status> {
-        counterpart_grpc::serve!(unary self, Provider::refresh_credentials, request)
+        exchange: counterpart_grpc::server::Exchange,
+    ) -> counterpart_grpc::server::ResponseFuture {
+        match exchange.path() {
+            "/provider.v1.Provider/Describe" => counterpart_grpc::serve!(
+                unary self, Provider::describe,
+                exchange.one::<types::DescribeRequest, types::DescribeResponse>(|_| Ok(()))
+            ),
+            "/provider.v1.Provider/ValidateConfig" => counterpart_grpc::serve!(
+                unary self, Provider::validate_config,
+                exchange.one::<types::ValidateConfigRequest, types::ValidateConfigResponse>(|_| Ok(()))
+            ),
+            "/provider.v1.Provider/Plan" => counterpart_grpc::serve!(
+                unary self, Provider::plan,
+                exchange.one::<types::PlanRequest, types::PlanResponse>(|_| Ok(()))
+            ),
+            "/provider.v1.Provider/Preview" => counterpart_grpc::serve!(
+                events self, Provider::preview,
+                exchange.one::<types::StackRequest, types::PreviewEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Apply" => counterpart_grpc::serve!(
+                events self, Provider::apply,
+                exchange.one::<types::StackRequest, types::ApplyEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Destroy" => counterpart_grpc::serve!(
+                events self, Provider::destroy,
+                exchange.one::<types::StackRequest, types::DestroyEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Refresh" => counterpart_grpc::serve!(
+                events self, Provider::refresh,
+                exchange.one::<types::StackRequest, types::RefreshEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Outputs" => counterpart_grpc::serve!(
+                unary self, Provider::outputs,
+                exchange.one::<types::OutputsRequest, types::OutputsResponse>(|_| Ok(()))
+            ),
+            "/provider.v1.Provider/RedactedOutputs" => counterpart_grpc::serve!(
+                unary self, Provider::redacted_outputs,
+                exchange.one::<types::OutputsRequest, types::RedactedOutputsResponse>(|_| Ok(()))
+            ),
+            "/provider.v1.Provider/Status" => counterpart_grpc::serve!(
+                unary self, Provider::status,
+                exchange.one::<types::StatusRequest, types::StatusResponse>(|_| Ok(()))
+            ),
+            "/provider.v1.Provider/Logs" => counterpart_grpc::serve!(
+                events self, Provider::logs,
+                exchange.one::<types::LogsRequest, types::LogsEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Exec" => counterpart_grpc::serve!(
+                duplex_events self, Provider::exec,
+                exchange.many::<types::ExecInput, types::ExecEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Backup" => counterpart_grpc::serve!(
+                events self, Provider::backup,
+                exchange.one::<types::BackupRequest, types::BackupEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Restore" => counterpart_grpc::serve!(
+                events self, Provider::restore,
+                exchange.one::<types::RestoreRequest, types::RestoreEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/Teardown" => counterpart_grpc::serve!(
+                events self, Provider::teardown,
+                exchange.one::<types::TeardownRequest, types::TeardownEvent>(|_| Ok(())), sender
+            ),
+            "/provider.v1.Provider/RefreshCredentials" => counterpart_grpc::serve!(
+                unary self, Provider::refresh_credentials,
+                exchange.one::<types::RefreshCredentialsRequest, types::RefreshCredentialsResponse>(|_| Ok(()))
+            ),
+            _ => exchange.unknown(),
+        }
     }
 }

@@ -38,7 +38,10 @@ fn a_method_is_only_a_read_if_all_of_its_routes_are() {
     let product = build.generate(&mut |_| ()).unwrap().into_product();
 
     let code: String = product.files.iter().map(|file| file.text.as_str()).collect();
-    assert!(code.contains("=> unary_read look ") && code.contains("=> unary both "), "{code}");
+    assert!(
+        code.contains("=> unary look unchecked read,") && code.contains("=> unary both unchecked,"),
+        "{code}"
+    );
 }
 
 #[test]

@@ -9,7 +9,7 @@ use crate::print::{Sheet, template};
 /// The field numbers of `FileDescriptorSet.file` and `FileDescriptorProto.service`.
 const SPLIT_FIELDS: [u32; 2] = [1, 6];
 
-/// Prints `FILE_DESCRIPTOR_SET`. `keywords` is `const` or `pub const`.
+/// Prints `FILE_DESCRIPTOR_SET`. `keywords` is `const` with its visibility.
 pub(super) fn print_descriptor_set(keywords: &str, mut set: FileDescriptorSet, sheet: &mut Sheet) {
     // Comments and positions are most of the bytes, and would change the file with every edit.
     set.file.iter_mut().for_each(|file| file.source_code_info = None);

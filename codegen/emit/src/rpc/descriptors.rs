@@ -5,7 +5,7 @@ use prost_types::FileDescriptorSet;
 
 use super::Input;
 use super::descriptor_set::print_descriptor_set;
-use super::folder::{file, sheet};
+use super::folder::{file, has_only_strict_services, sheet};
 use super::standard::path_literal;
 use crate::options::{File, Layout};
 use crate::print::docs::Paragraphs;
@@ -21,14 +21,19 @@ pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File
         "The protos and their imports, encoded as a `google.protobuf.FileDescriptorSet` for server \
          reflection.",
     ));
-    print_descriptor_set("pub const", set, &mut sheet);
+    let is_exported = !has_only_strict_services(input.contract);
+    print_descriptor_set(
+        if is_exported { "pub const" } else { "pub(super) const" },
+        set,
+        &mut sheet,
+    );
     if serves_rest(input) {
         print_bindings(input, &mut sheet);
     }
     if lists_services(input) {
         print_services(input, &mut sheet);
     }
-    if !input.contract.standard_services.is_empty() {
+    if !input.contract.standard_services.is_empty() || !input.contract.services.is_empty() {
         print_message_sizes(&mut sheet);
     }
     file(input, "descriptors.rs", sheet)

@@ -4,10 +4,8 @@
 //! it is up to the user's crate, which has its own features and may implement the traits itself.
 
 use counterpart_model::rpc::{Contract, PathSetting, TypeName, path_matches};
-use prost_types::FileDescriptorSet;
 
 use super::Input;
-use super::descriptor_set::print_descriptor_set;
 use super::folder::{file, has_only_strict_services, included_sheet, print_feature_gate};
 use crate::options::{File, Layout};
 use crate::print::{Sheet, template};
@@ -15,22 +13,19 @@ use crate::print::{Sheet, template};
 /// The file's name. The hyphen prevents a collision with modules named by the contract.
 const FILE: &str = "proto-json.rs";
 
-pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
+pub(super) fn json_file(input: Input<'_>) -> File {
     let Contract { messages, enums, prost, .. } = input.contract;
 
+    // These contracts don't export their descriptors.
+    let module = if has_only_strict_services(input.contract) { "self::descriptors::" } else { "" };
+
     let mut sheet = included_sheet(input);
-    if has_only_strict_services(input.contract) {
-        // These contracts have no `descriptors` module.
-        sheet.line("#[rustfmt::skip]");
-        print_descriptor_set("const", set.clone(), &mut sheet);
-        sheet.blank();
-    }
     template!(
         sheet,
         "
         #[rustfmt::skip]
         counterpart_grpc::proto_json! {{
-            descriptors: FILE_DESCRIPTOR_SET,
+            descriptors: {module}FILE_DESCRIPTOR_SET,
             messages: [
                 {messages}
             ],

@@ -68,19 +68,11 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> (Vec<File>, Outl
         ));
         return (Vec::new(), outline);
     };
-    let mut files = Vec::new();
-    files.extend(
-        (!folder::has_only_strict_services(input.contract))
-            .then(|| descriptors::descriptors_file(input, set.clone())),
-    );
-    files.push(json::json_file(input, &set));
+    let mut files = vec![descriptors::descriptors_file(input, set.clone()), json::json_file(input)];
     files.extend(validation::validation_file(input, &set));
     files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
-    files.extend(
-        (!input.contract.services.is_empty())
-            .then(|| transport::transport_file(input, diagnostics)),
-    );
+    files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
     files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {
         files.extend(standard::service_files(input, service, &mut outline));

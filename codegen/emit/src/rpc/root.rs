@@ -107,7 +107,7 @@ fn service_root(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
 fn shared_modules(input: Input<'_>) -> Vec<Module<'_>> {
     let contract = input.contract;
     let modules = [
-        ("descriptors", !has_only_strict_services(contract)),
+        ("descriptors", true),
         ("problem", !contract.errors.is_empty()),
         ("redacted", !redacted::messages_with_secrets(contract).is_empty()),
         ("transport", !contract.services.is_empty()),

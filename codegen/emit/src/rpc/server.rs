@@ -1,13 +1,15 @@
-//! A strict service's `server` module: its trait, and the adapter that serves it with tonic.
+//! A strict service's `server` module: its trait, and the adapter that serves it.
 
-use counterpart_model::rpc::{Contract, Input as Sent, Method, Output, Service};
+use counterpart_model::rpc::{Contract, Input as Sent, Method, Output};
 
 use super::error::error_type;
 use super::folder::{ServiceFolder, sheet};
+use super::validation::RequestCheck;
 use super::{Input, rust_type, transport};
 use crate::context::outline::Outline;
 use crate::options::File;
-use crate::print::docs::{Paragraphs, one_line};
+use crate::print::docs::Paragraphs;
+use crate::print::literal::string;
 use crate::print::uses::Uses;
 use crate::print::{NO_WRAP, Sheet, template};
 
@@ -20,7 +22,7 @@ pub(super) fn server_file(
         sheet(input, "The service trait, and an adapter that serves your implementation.");
     print_uses(input, folder, &mut sheet);
     print_trait(input, folder, &mut sheet);
-    print_adapter(folder.service, &mut sheet);
+    print_adapter(input, folder, &mut sheet);
     outline.add(&format!("{}server", folder.prefix), &mut sheet);
     folder.file(input, "server.rs", sheet)
 }
@@ -33,10 +35,6 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
         ("std::future", "Future", true),
         ("std::sync", "Arc", true),
         ("counterpart_grpc", "Call", true),
-        ("counterpart_grpc", "Inbound", true),
-        ("tonic", "Request", true),
-        ("tonic", "Response", true),
-        ("tonic", "Status", true),
         ("super", "events", folder.has_events()),
         ("super", "operations", true),
         (shared, "types", true),
@@ -100,7 +98,9 @@ fn handler_signature(contract: &Contract, method: &Method) -> String {
     )
 }
 
-fn print_adapter(service: &Service, sheet: &mut Sheet) {
+fn print_adapter(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
+    let service = folder.service;
+    let shared = folder.path_to_shared();
     let name = &service.name.rust;
     let constructor = &service.snake;
     let tonic_module = transport::module(service, "server");
@@ -120,62 +120,59 @@ fn print_adapter(service: &Service, sheet: &mut Sheet) {
         pub fn {constructor}<S: {name}>(handlers: S) \
             -> {tonic_module}::{tonic_name}Server<{name}Adapter<S>> {{
             let adapter = {name}Adapter {{ handlers: Arc::new(handlers) }};{NO_WRAP}
-            {tonic_module}::{tonic_name}Server::new(adapter)\
-                .max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE)
+            counterpart_grpc::Server::new(adapter, &{shared}::descriptors::MESSAGE_SIZES){NO_WRAP}
         }}
 
-        #[tonic::async_trait]
-        impl<S: {name}> {tonic_module}::{tonic_name} for {name}Adapter<S> {{
-            {methods}
+        impl<S: {name}> counterpart_grpc::server::Routes for {name}Adapter<S> {{
+            const SERVICE: &'static str = {tonic_module}::SERVICE_NAME;
+
+            fn route(&self, exchange: counterpart_grpc::server::Exchange) \
+                -> counterpart_grpc::server::ResponseFuture {{
+                match exchange.path() {{
+                    {methods}
+                    _ => exchange.unknown(),
+                }}
+            }}
         }}
         ",
         methods => for method in &service.methods {
-            print_adapter_method(name, method, sheet);
+            print_route(input, folder, method, sheet);
         },
     );
 }
 
-fn print_adapter_method(trait_name: &str, method: &Method, sheet: &mut Sheet) {
-    let name = &method.name.rust;
-    let message = rust_type::message(method.input.message());
-    let request = match method.input {
-        Sent::One(_) => format!("Inbound<{message}>"),
-        Sent::Stream(_) => format!("tonic::Streaming<Inbound<{message}>>"),
-    };
+fn print_route(input: Input<'_>, folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) {
+    let service = &folder.service.name;
+    let path = string(&format!("/{}/{}", service.wire, method.name.wire));
+    let handler = format!("{}::{}", service.rust, method.name.rust);
+    let request = rust_type::message(method.input.message());
     let response = rust_type::message(method.output.message());
-    let kind = match (&method.input, &method.output) {
-        (Sent::One(_), Output::One(_)) => "unary",
-        (Sent::One(_), Output::Stream(_)) => "stream",
-        (Sent::One(_), Output::Events(_)) => "events",
-        (Sent::Stream(_), Output::One(_)) => "gather",
-        (Sent::Stream(_), Output::Stream(_)) => "duplex",
-        (Sent::Stream(_), Output::Events(_)) => "duplex_events",
+    let (receive, kind) = match (&method.input, &method.output) {
+        (Sent::One(_), Output::One(_)) => ("one", "unary"),
+        (Sent::One(_), Output::Stream(_)) => ("one", "stream"),
+        (Sent::One(_), Output::Events(_)) => ("one", "events"),
+        (Sent::Stream(_), Output::One(_)) => ("many", "gather"),
+        (Sent::Stream(_), Output::Stream(_)) => ("many", "duplex"),
+        (Sent::Stream(_), Output::Events(_)) => ("many", "duplex_events"),
     };
+    let sender = if matches!(method.output, Output::One(_)) { "" } else { ", sender" };
 
-    sheet.blank();
-    if let Output::One(_) = method.output {
-        template!(
-            sheet,
-            "
-            async fn {name}(&self, request: Request<{request}>) \
-                -> Result<Response<{response}>, Status> {{
-                counterpart_grpc::serve!({kind} self, {trait_name}::{name}, request){NO_WRAP}
-            }}
-            "
-        );
-    } else {
-        let rpc = one_line(&method.name.wire);
-        template!(
-            sheet,
-            "
-            type {rpc}Stream = counterpart_grpc::ResponseBody<{response}>;{NO_WRAP}
-
-            async fn {name}(&self, request: Request<{request}>) \
-                -> Result<Response<Self::{rpc}Stream>, Status> {{
-                counterpart_grpc::serve!({kind} self, {trait_name}::{name}, request, sender)\
-                    {NO_WRAP}
-            }}
-            "
-        );
-    }
+    let validate = "counterpart_grpc::validation::Validate::validate";
+    let check = match RequestCheck::of(input.contract, method.input.message(), method.validation) {
+        RequestCheck::None => "|_| Ok(())".to_owned(),
+        RequestCheck::Own => validate.to_owned(),
+        RequestCheck::Extern => {
+            let shared = folder.path_to_shared();
+            format!("|message| {validate}(&{shared}::validation::Extern(message))")
+        }
+    };
+    template!(
+        sheet,
+        "
+        {path} => counterpart_grpc::serve!({NO_WRAP}
+            {kind} self, {handler},{NO_WRAP}
+            exchange.{receive}::<{request}, {response}>({check}){sender}{NO_WRAP}
+        ),
+        "
+    );
 }

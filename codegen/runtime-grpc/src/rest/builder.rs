@@ -70,6 +70,7 @@ impl<L, F> Builder<L, F> {
         prefix_metadata(),
         proto_field_names(),
         timeout(timeout: Duration),
+        trusted_origins(origins: impl IntoIterator<Item = impl AsRef<str>>),
         with_bindings(bindings: RestBindings),
     }
 

@@ -1,44 +1,43 @@
-//! Recognizes the requests that a page on another site can send without a CORS preflight.
+//! Refuses the writes that a page on another site can send with the user's credentials.
 
-use std::borrow::Cow;
-
+use counterpart_core::guards::cross_site::{self, TrustedOrigins};
 use tonic::Status;
 use tonic::body::Body;
-use tonic::codegen::http::{HeaderMap, HeaderName, Method, Request, Response, StatusCode, header};
+use tonic::codegen::http::uri::Authority;
+use tonic::codegen::http::{Request, Response, StatusCode};
 
 use super::connect::ConnectCall;
 use super::error;
 use super::routes::Route;
 
-static SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
-
-/// Returns true for a `POST` that another site could have sent with the user's credentials.
-///
-/// Other methods that write need a preflight, and so does JSON. An `HttpBody` has any media type.
-pub(super) fn is_form_post(request: &Request<Body>, route: &Route) -> bool {
+/// Returns true for a request that needs no CORS preflight, and whose credentials a browser
+/// attaches by itself.
+pub(super) fn is_forgeable(request: &Request<Body>, trusted: &TrustedOrigins) -> bool {
     let headers = request.headers();
-    request.method() == Method::POST
-        // Scanning a few headers is cheaper than hashing this name.
-        && headers.iter().any(|(name, value)| name == SEC_FETCH_SITE && value == "cross-site")
-        && has_automatic_credentials(headers)
-        && !is_json(&media_type(headers))
-        && !route.body.as_ref().is_some_and(|body| body.is_raw(&route.method.input()))
-}
-
-/// Browsers attach cookies and these schemes by themselves. Only a script can add any other token
-/// or key, which takes a preflight.
-fn has_automatic_credentials(headers: &HeaderMap) -> bool {
-    let is_automatic = |value: &[u8]| {
-        let scheme = value.split(|byte| *byte == b' ').next().unwrap_or_default();
-        ["basic", "digest", "negotiate", "ntlm"]
-            .iter()
-            .any(|known| scheme.eq_ignore_ascii_case(known.as_bytes()))
+    let found = trusted.find_forgeable(&cross_site::Request {
+        method: request.method().as_str(),
+        authority: request.uri().authority().map(Authority::as_str),
+        headers: || headers.iter().map(|(name, value)| (name.as_str(), value.as_bytes())),
+        key_headers: &[],
+    });
+    let Some(found) =
+        found.filter(|found| found.has_credentials || has_client_certificate(request))
+    else {
+        return false;
     };
-    headers.contains_key(header::COOKIE)
-        || headers.get_all(header::AUTHORIZATION).iter().any(|value| is_automatic(value.as_bytes()))
+    tracing::warn!(
+        origin = found.origin,
+        help = "if you trust the page, pass its origin to `trusted_origins`",
+        "refused a request from another site"
+    );
+    true
 }
 
-pub(super) fn refusal(connect: Option<&ConnectCall>) -> Response<Body> {
+/// A script can send JSON instead of a form, but an upload's media type is part of its data.
+pub(super) fn refusal(route: &Route, connect: Option<&ConnectCall>) -> Response<Body> {
+    if route.takes_upload() {
+        return error::refusal(&Status::permission_denied(cross_site::REFUSAL), connect);
+    }
     let message =
         "expected the media type `application/json` in a cross-site request with credentials";
     let mut response = error::refusal(&Status::invalid_argument(message), connect);
@@ -46,23 +45,14 @@ pub(super) fn refusal(connect: Option<&ConnectCall>) -> Response<Body> {
     response
 }
 
-/// Returns the media type in lowercase and without parameters. It's empty if there is none.
-pub(super) fn media_type(headers: &HeaderMap) -> Cow<'static, str> {
-    let Some(value) = headers.get(header::CONTENT_TYPE) else { return "".into() };
-    // The usual values need no parsing and no copy, which saves over 500 instructions.
-    if let Some(usual) = ["application/proto", "application/json"].iter().find(|name| value == name)
-    {
-        return (*usual).into();
-    }
-
-    let essence = value.to_str().ok().and_then(|value| value.split(';').next());
-    essence.unwrap_or_default().trim().to_ascii_lowercase().into()
+#[cfg(feature = "tls")]
+fn has_client_certificate(request: &Request<Body>) -> bool {
+    use tonic::transport::server::{TcpConnectInfo, TlsConnectInfo};
+    let connection = request.extensions().get::<TlsConnectInfo<TcpConnectInfo>>();
+    connection.is_some_and(|connection| connection.peer_certs().is_some())
 }
 
-/// Returns true for `application/json` and types such as `application/merge-patch+json`.
-///
-/// A list such as `text/plain,a+json` doesn't count, since a browser might only check its first
-/// type before it skips the preflight.
-pub(super) fn is_json(media_type: &str) -> bool {
-    media_type == "application/json" || (media_type.ends_with("+json") && !media_type.contains(','))
+#[cfg(not(feature = "tls"))]
+fn has_client_certificate(_: &Request<Body>) -> bool {
+    false
 }

@@ -44,6 +44,15 @@ pub(super) fn wrong_method(allowed: &[&str], connect: Option<&ConnectCall>) -> R
     response
 }
 
+/// The response to an upload with a `Content-Encoding`, which its handler couldn't tell from data.
+pub(super) fn encoded_upload(connect: Option<&ConnectCall>) -> Response<Body> {
+    let status = Status::invalid_argument("expected an upload without a `Content-Encoding`");
+    let mut response = refusal(&status, connect);
+    *response.status_mut() = StatusCode::UNSUPPORTED_MEDIA_TYPE;
+    response.headers_mut().insert(header::ACCEPT_ENCODING, HeaderValue::from_static("identity"));
+    response
+}
+
 /// The response to a request for an unknown path. To Connect, `NOT_FOUND` would mean that the
 /// method exists and has found nothing.
 pub(super) fn not_found(connect: Option<&ConnectCall>) -> Response<Body> {

@@ -1,10 +1,9 @@
-//! The framing of gRPC and of Connect's streams: each message follows a byte of flags and its
-//! length.
+//! Writes frames, and reads those of a gRPC response.
 
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
-use bytes::{Buf as _, Bytes, BytesMut};
+use bytes::Bytes;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
 use tonic::codegen::http::HeaderMap;
@@ -12,8 +11,8 @@ use tonic::{Code, Status};
 
 use super::error::internal;
 use super::request::too_large;
-
-pub(super) const HEADER_SIZE: usize = 5;
+use crate::frames::FrameBuffer;
+pub(super) use crate::frames::HEADER_SIZE;
 
 /// Appends a frame with the message that `encode` appends.
 pub(super) fn append(
@@ -41,29 +40,15 @@ pub(super) enum Received {
     End(Status),
 }
 
-/// The next part of a framed body.
-pub(super) enum Framed {
-    Message {
-        flags: u8,
-        bytes: Bytes,
-    },
-    /// The header of a message that exceeds the limit.
-    TooLarge,
-    /// The end of the body, with its trailers.
-    End(HeaderMap),
-    Failed(Status),
-}
-
-/// The body of a gRPC response, or of a Connect request stream. Dropping a response cancels the
-/// handler of a stream.
+/// The body of a gRPC response. Dropping it cancels the handler of a stream.
 pub(super) struct Messages {
     body: Body,
-    buffer: BytesMut,
+    frames: FrameBuffer,
 }
 
 impl Messages {
     pub(super) fn new(body: Body) -> Self {
-        Self { body, buffer: BytesMut::new() }
+        Self { body, frames: FrameBuffer::default() }
     }
 
     pub(super) async fn receive(&mut self) -> Received {
@@ -88,73 +73,29 @@ impl Messages {
 
     /// Reads the next part of a response.
     pub(super) fn poll_receive(&mut self, context: &mut Context<'_>) -> Poll<Received> {
-        Poll::Ready(match ready!(self.poll_framed(context, usize::MAX)) {
-            Framed::Message { bytes, .. } => Received::Message(bytes),
-            Framed::TooLarge => Received::End(internal("a response message is too large")),
-            // Parsing would clone the trailers, only to remove the status from them. Skipping it
-            // saves about 1,200 instructions.
-            Framed::End(trailers) if is_plain_ok(&trailers) => Received::End(Status::ok("")),
-            Framed::End(trailers) => Received::End(
-                Status::from_header_map(&trailers)
-                    .unwrap_or_else(|| internal("the response has no status")),
-            ),
-            Framed::Failed(status) => Received::End(status),
-        })
-    }
-
-    /// Reads the next part, without waiting for a message of more than `limit` bytes.
-    pub(super) fn poll_framed(&mut self, context: &mut Context<'_>, limit: usize) -> Poll<Framed> {
-        loop {
-            if let Some(framed) = self.take_message(limit) {
-                return Poll::Ready(framed);
+        let trailers = loop {
+            if let Some(message) = self.frames.take(usize::MAX).and_then(|frame| frame.message) {
+                return Poll::Ready(Received::Message(message));
             }
-            let trailers = match ready!(Pin::new(&mut self.body).poll_frame(context)) {
+            match ready!(Pin::new(&mut self.body).poll_frame(context)) {
                 Some(Ok(frame)) => match frame.into_data() {
-                    Ok(mut data) => {
-                        // tonic sends a single message in one piece, which needs no copy. That
-                        // saves about 400 instructions for a small one.
-                        if self.buffer.is_empty()
-                            && let Some((flags, length)) = parse_header(&data)
-                            && length <= limit
-                            && length == data.len() - HEADER_SIZE
-                        {
-                            data.advance(HEADER_SIZE);
-                            return Poll::Ready(Framed::Message { flags, bytes: data });
-                        }
-                        self.buffer.extend_from_slice(&data);
-                        continue;
-                    }
-                    Err(frame) => frame.into_trailers().unwrap_or_default(),
+                    Ok(chunk) => self.frames.push(chunk),
+                    Err(frame) => break frame.into_trailers().unwrap_or_default(),
                 },
-                Some(Err(status)) => return Poll::Ready(Framed::Failed(status)),
-                None => HeaderMap::new(),
-            };
-            return Poll::Ready(Framed::End(trailers));
-        }
-    }
+                Some(Err(status)) => return Poll::Ready(Received::End(status)),
+                None => break HeaderMap::new(),
+            }
+        };
 
-    /// Returns true if a body that has ended did so in the middle of a frame.
-    pub(super) fn is_truncated(&self) -> bool {
-        !self.buffer.is_empty()
+        // Parsing would clone the trailers, only to remove the status from them. Skipping it saves
+        // about 1,200 instructions.
+        let status = if is_plain_ok(&trailers) {
+            Some(Status::ok(""))
+        } else {
+            Status::from_header_map(&trailers)
+        };
+        Poll::Ready(Received::End(status.unwrap_or_else(|| internal("the response has no status"))))
     }
-
-    fn take_message(&mut self, limit: usize) -> Option<Framed> {
-        let (flags, length) = parse_header(&self.buffer)?;
-        if length > limit {
-            return Some(Framed::TooLarge);
-        }
-        if self.buffer.len() - HEADER_SIZE < length {
-            return None;
-        }
-        self.buffer.advance(HEADER_SIZE);
-        Some(Framed::Message { flags, bytes: self.buffer.split_to(length).freeze() })
-    }
-}
-
-/// Returns the flags and the length of the message whose frame starts `bytes`.
-fn parse_header(bytes: &[u8]) -> Option<(u8, usize)> {
-    let [flags, length @ ..] = *bytes.first_chunk::<HEADER_SIZE>()?;
-    Some((flags, usize::try_from(u32::from_be_bytes(length)).ok()?))
 }
 
 /// Returns true if the trailers have the `OK` status and nothing else.

@@ -22,7 +22,8 @@
 //! | Connect, with [`accept_connect`](RestLayer::accept_connect) | Calls the method |
 //! | Matches a binding | Calls the method, or 400 if input would be [dropped](#rejected-input) |
 //! | Matches a binding's path, but not its HTTP method | 405 |
-//! | A cross-site `POST` with browser credentials that is neither JSON nor `HttpBody` | 415 |
+//! | A form from an [untrusted site](RestLayer::trusted_origins) | 415, or 403 for an `HttpBody` |
+//! | An `HttpBody` with a `Content-Encoding` | 415 |
 //! | Anything else | Falls through to your own routes in tonic's `Routes`, if any |
 //!
 //! Without `accept_connect`, Connect clients still receive errors in Connect's format, and can make
@@ -87,7 +88,7 @@ use tower_layer::Layer;
 
 pub use self::builder::{Builder, server};
 use self::connect::{ConnectCall, Protocol};
-pub(crate) use self::request::{EncodedBy, Translated};
+pub(crate) use self::request::Translated;
 use self::response::Reply;
 use self::routes::{Matched, Routes, Unmatched};
 use self::settings::Settings;
@@ -142,8 +143,7 @@ impl RestLayer {
     ///
     /// A page on another site can send a `GET` or a form without a CORS preflight. So `GET` is
     /// refused with 405 unless the method is unary and its `idempotency_level` is
-    /// `NO_SIDE_EFFECTS`. `HttpBody` uploads accept any media type, so check their `Origin` if
-    /// the authenticator accepts cookies or Basic credentials.
+    /// `NO_SIDE_EFFECTS`.
     ///
     /// For a page on another origin, pass a CORS layer to [`Builder::front_layer`]. To let the page
     /// read metadata, expose its names, with `trailer-` in front of a unary call's trailers.
@@ -154,8 +154,8 @@ impl RestLayer {
     /// - The service's `max_decoding_message_size` limits each message, both before and after
     ///   decompression. A larger one fails with `out_of_range`.
     /// - A message that can't be decoded fails with `invalid_argument`.
-    /// - A request stream reaches the handler as it arrives, and has no
-    ///   [`body_timeout`](Self::body_timeout).
+    /// - A request stream reaches the handler as it arrives, and its
+    ///   [`body_timeout`](Self::body_timeout) only limits a pause inside a message.
     /// - If a call fails before its response starts, its trailers are sent as headers.
     /// - Services that aren't in the bindings, such as health checks, need gRPC or gRPC-Web.
     #[must_use]
@@ -163,7 +163,8 @@ impl RestLayer {
         self.with(|settings| settings.accepts_connect = true)
     }
 
-    /// Sets the timeout for receiving a request body. The default is 30 seconds.
+    /// Sets the timeout for receiving a whole REST or Connect request body. The default is 30
+    /// seconds. If you set a service's own `body_timeout`, that also limits each pause.
     #[must_use]
     pub fn body_timeout(self, body_timeout: Duration) -> Self {
         self.with(|settings| settings.body_timeout = body_timeout)
@@ -202,6 +203,25 @@ impl RestLayer {
     #[must_use]
     pub fn prefix_metadata(self) -> Self {
         self.with(|settings| settings.prefixes_metadata = true)
+    }
+
+    /// Lets pages at these origins, such as `https://app.example`, post forms and uploads with the
+    /// user's credentials. An invalid origin is logged and ignored.
+    ///
+    /// A browser attaches cookies, a client certificate and Basic, Digest, Negotiate or NTLM
+    /// credentials by itself. So the server refuses a `POST` from any other site that has them and
+    /// needs no CORS preflight, because its media type is absent, `text/plain` or a form.
+    ///
+    /// To let the page read the response, you still need a CORS layer.
+    #[must_use]
+    pub fn trusted_origins(self, origins: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        self.with(|settings| {
+            for origin in origins {
+                if let Err(error) = settings.trusted_origins.add(origin.as_ref()) {
+                    tracing::warn!("{error}");
+                }
+            }
+        })
     }
 
     fn with(mut self, change: impl FnOnce(&mut Settings)) -> Self {
@@ -330,8 +350,11 @@ fn translate<E: Into<StdError> + Send + 'static>(
         _ => None,
     };
 
-    if cross_site::is_form_post(&request, &matched.route) {
-        return respond(cross_site::refusal(connect));
+    if cross_site::is_forgeable(&request, &settings.trusted_origins) {
+        return respond(cross_site::refusal(&matched.route, connect));
+    }
+    if request::is_encoded(request.headers()) && matched.route.takes_upload() {
+        return respond(error::encoded_upload(connect));
     }
 
     // tonic's server starts a timer after this call, and would report its expiry with the HTTP

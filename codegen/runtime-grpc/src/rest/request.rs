@@ -1,13 +1,13 @@
 //! Turns an HTTP request into a gRPC request.
 
+use std::future::poll_fn;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
 use http_body::Frame;
-use http_body_util::{BodyExt as _, StreamBody};
+use http_body_util::StreamBody;
 use tokio::time::Instant;
-use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
 use tonic::codegen::http::request::Parts;
@@ -15,14 +15,13 @@ use tonic::codegen::http::{
     HeaderMap, HeaderName, HeaderValue, Method, Request, Uri, Version, header,
 };
 use tonic::codegen::tokio_stream::{self, StreamExt as _};
+use tonic::{Code, Status};
 
 use super::message::Source;
 use super::routes::{Matched, Route};
 use super::settings::Settings;
+use crate::receiving::{Count, MessageSettings, RequestBody, too_slow};
 use crate::timeout::{GRPC_TIMEOUT, parse_timeout};
-
-/// tonic's default for a received message.
-const DEFAULT_LIMIT: usize = 4 << 20;
 
 // A name that is given as text would be checked again for each call.
 static GRPC_ENCODING: HeaderName = HeaderName::from_static("grpc-encoding");
@@ -32,31 +31,24 @@ static GRPC_ACCEPT_ENCODING: HeaderName = HeaderName::from_static("grpc-accept-e
 /// because the map would have to grow, which takes about 500 instructions.
 #[derive(Debug, Clone)]
 pub(crate) struct Translated {
-    pub(crate) limit: BodyLimit,
-    pub(crate) encoded_by: EncodedBy,
+    pub(crate) service: ServiceSettings,
+    /// The status for a message that can't be decoded. Connect would send gRPC's `INTERNAL` as a
+    /// 500, which is only right if this layer has encoded the message.
+    pub(crate) corrupt_code: Code,
 }
 
-/// The source of the binary messages that reach the service.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum EncodedBy {
-    /// A Connect client with the binary codec.
-    Client,
-    /// This layer, which transcodes REST requests and Connect's JSON.
-    Layer,
-}
-
-/// The place where the service leaves its limit for messages, before it reads one.
+/// The place where the service leaves its limits for messages, before it reads one.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct BodyLimit(Arc<OnceLock<usize>>);
+pub(crate) struct ServiceSettings(Arc<OnceLock<Arc<MessageSettings>>>);
 
-impl BodyLimit {
-    pub(crate) fn set(&self, limit: usize) {
-        self.0.get_or_init(|| limit);
+impl ServiceSettings {
+    pub(crate) fn set(&self, settings: &Arc<MessageSettings>) {
+        self.0.get_or_init(|| Arc::clone(settings));
     }
 
-    /// Returns the limit, which is only final once the service polls the body.
-    pub(super) fn get(&self) -> usize {
-        self.0.get().copied().unwrap_or(DEFAULT_LIMIT)
+    /// Returns the settings, which are only final once the service polls the body.
+    pub(super) fn get(&self) -> &MessageSettings {
+        self.0.get().map_or_else(|| MessageSettings::defaults(), Arc::as_ref)
     }
 }
 
@@ -64,7 +56,7 @@ impl BodyLimit {
 pub(super) struct Original {
     pub(super) uri: Uri,
     pub(super) content_type: Option<HeaderValue>,
-    pub(super) limit: BodyLimit,
+    pub(super) service: ServiceSettings,
 }
 
 pub(super) fn deadline(headers: &HeaderMap) -> Result<Option<Instant>, Status> {
@@ -75,6 +67,12 @@ pub(super) fn deadline(headers: &HeaderMap) -> Result<Option<Instant>, Status> {
     Ok(Instant::now().checked_add(timeout))
 }
 
+/// Returns true if the body has a `Content-Encoding`.
+pub(super) fn is_encoded(headers: &HeaderMap) -> bool {
+    let is_plain = |name: &[u8]| name.is_empty() || name.eq_ignore_ascii_case(b"identity");
+    headers.get_all(header::CONTENT_ENCODING).iter().any(|name| !is_plain(name.as_bytes()))
+}
+
 /// The headers become the metadata. The body is not read until the service polls that of the gRPC
 /// request.
 pub(super) fn to_grpc(
@@ -83,13 +81,13 @@ pub(super) fn to_grpc(
     settings: Arc<Settings>,
 ) -> Request<Body> {
     let (mut parts, body) = request.into_parts();
-    let Original { uri, content_type, limit } =
-        rewrite_head(&mut parts, &matched.route, EncodedBy::Layer);
+    let Original { uri, content_type, service } =
+        rewrite_head(&mut parts, &matched.route, Code::Internal);
 
     let reading = async move {
-        let limit = limit.get();
+        let service = service.get();
         let body = if matched.route.body.is_some() || settings.is_strict {
-            read_body(body, limit, settings.body_timeout).await?
+            read_body(body, service, settings.body_timeout).await?
         } else {
             Vec::new()
         };
@@ -100,7 +98,7 @@ pub(super) fn to_grpc(
             settings: &settings,
             query: uri.query().unwrap_or_default(),
             content_type,
-            limit,
+            limit: service.max_request_size,
         };
         source.encode(body).map(Bytes::from)
     };
@@ -108,7 +106,7 @@ pub(super) fn to_grpc(
 }
 
 /// Turns a request's head into the head of a gRPC call to the route's method.
-pub(super) fn rewrite_head(parts: &mut Parts, route: &Route, encoded_by: EncodedBy) -> Original {
+pub(super) fn rewrite_head(parts: &mut Parts, route: &Route, corrupt_code: Code) -> Original {
     let uri = std::mem::replace(&mut parts.uri, route.grpc_uri.clone());
     let content_type =
         parts.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
@@ -123,9 +121,9 @@ pub(super) fn rewrite_head(parts: &mut Parts, route: &Route, encoded_by: Encoded
     // gRPC needs HTTP/2, and later layers such as tonic-web refuse it with another version.
     parts.version = Version::HTTP_2;
 
-    let limit = BodyLimit::default();
-    parts.extensions.insert(Translated { limit: limit.clone(), encoded_by });
-    Original { uri, content_type, limit }
+    let service = ServiceSettings::default();
+    parts.extensions.insert(Translated { service: service.clone(), corrupt_code });
+    Original { uri, content_type, service }
 }
 
 /// Returns a body that only starts `reading` when the service polls it, after authentication.
@@ -136,37 +134,35 @@ pub(super) fn lazy_body(
     Body::new(StreamBody::new(frames.map(|frames| frames.map(Frame::data))))
 }
 
+/// Reads a whole body. Its charge ends here, so convert it without waiting. The service then
+/// charges the result.
 pub(super) async fn read_body(
     body: Body,
-    limit: usize,
+    service: &MessageSettings,
     timeout: Duration,
 ) -> Result<Vec<u8>, Status> {
-    tokio::time::timeout(timeout, collect(body, limit)).await.map_err(|_| too_slow())?
-}
-
-async fn collect(mut body: Body, limit: usize) -> Result<Vec<u8>, Status> {
+    let limit = service.max_request_size;
     if !usize::try_from(body.size_hint().lower()).is_ok_and(|announced| announced <= limit) {
         return Err(too_large(limit));
     }
-    let mut bytes = Vec::new();
-    while let Some(frame) = body.frame().await {
-        let frame = frame.map_err(|_| cut_off())?;
-        let Some(data) = frame.data_ref() else { continue };
-        if data.len() > limit - bytes.len() {
-            return Err(too_large(limit));
+
+    let mut body = RequestBody::new(body, service, service.body_timeout, cut_off);
+    let collecting = async {
+        let mut bytes = Vec::new();
+        while let Some(chunk) = poll_fn(|context| body.poll_chunk(context, Count::One)).await? {
+            if chunk.len() > limit - bytes.len() {
+                return Err(too_large(limit));
+            }
+            bytes.extend_from_slice(&chunk);
         }
-        bytes.extend_from_slice(data);
-    }
-    Ok(bytes)
+        Ok(bytes)
+    };
+    tokio::time::timeout(timeout, collecting).await.map_err(|_| too_slow())?
 }
 
 /// Replaces a body's own error. tonic would take `CANCELLED` for the regular end of a stream.
-pub(super) fn cut_off() -> Status {
+pub(super) fn cut_off(_: Status) -> Status {
     Status::aborted("the request body was cut off")
-}
-
-pub(super) fn too_slow() -> Status {
-    Status::deadline_exceeded("the request body did not arrive in time")
 }
 
 /// The code is the one that a gRPC caller receives for a message that is too large.

@@ -118,6 +118,11 @@ impl Routes {
 }
 
 impl Route {
+    /// Returns true if the request body is an `HttpBody`.
+    pub(super) fn takes_upload(&self) -> bool {
+        self.body.as_ref().is_some_and(|body| body.is_raw(&self.method.input()))
+    }
+
     fn new(binding: &Binding, pool: &DescriptorPool, tables: Arc<Tables>) -> Option<Self> {
         let (service, name) = binding.grpc_path.strip_prefix('/')?.split_once('/')?;
         let service = pool.get_service_by_name(service)?;

@@ -2,8 +2,11 @@
 
 use std::time::Duration;
 
+use counterpart_core::guards::cross_site::TrustedOrigins;
+
 use super::routes::Route;
 use crate::json::{Encoder, Names, Spelling, Unknown};
+use crate::receiving::DEFAULT_BODY_TIMEOUT;
 
 #[derive(Debug, Clone)]
 pub(super) struct Settings {
@@ -15,6 +18,7 @@ pub(super) struct Settings {
     pub(super) ignored_parameters: Vec<String>,
     pub(super) names: Names,
     pub(super) prefixes_metadata: bool,
+    pub(super) trusted_origins: TrustedOrigins,
 }
 
 impl Settings {
@@ -38,12 +42,13 @@ impl Default for Settings {
     fn default() -> Self {
         Self {
             accepts_connect: false,
-            body_timeout: Duration::from_secs(30),
+            body_timeout: DEFAULT_BODY_TIMEOUT,
             timeout: None,
             is_strict: true,
             ignored_parameters: Vec::new(),
             names: Names::Json,
             prefixes_metadata: false,
+            trusted_origins: TrustedOrigins::default(),
         }
     }
 }

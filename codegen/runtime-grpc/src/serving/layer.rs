@@ -50,8 +50,8 @@ where
     #[inline]
     fn call(&mut self, mut request: Request<RequestBody>) -> Self::Future {
         let is_http1 = request.version() < Version::HTTP_2;
-        // Accepting HTTP/1 must not let a form on another site call a method.
-        if is_http1 && !is_grpc(request.headers()) {
+        // A form on another site must not call a method, whichever version the browser speaks.
+        if !is_grpc(request.headers()) {
             bar_from_services(&mut request);
         }
 

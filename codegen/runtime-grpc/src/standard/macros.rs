@@ -189,11 +189,11 @@ macro_rules! method_error {
 }
 
 /// Declares `Routes`, which calls the trait `Handlers` of the same module:
-/// `"Put" => unary put validated,`.
+/// `"Put" => unary put validated,`. A method without side effects ends with `read`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! routes {
-    ($service:literal { $($method:literal => $kind:ident $handler:ident $check:ident,)* }) => {
+    ($service:literal { $($method:literal => $kind:ident $handler:ident $check:ident $($effect:ident)?,)* }) => {
         /// Routes each method to its handler.
         #[derive(Debug)]
         pub struct Routes<H>(H);
@@ -208,6 +208,7 @@ macro_rules! routes {
                 match exchange.method() {
                     $($method => exchange
                         .named(::core::concat!($service, "/", $method))
+                        $(.$effect())?
                         .$kind($crate::routes!(@$check), $crate::routes!(@$kind self $handler)),)*
                     _ => exchange.unknown(),
                 }
@@ -224,7 +225,6 @@ macro_rules! routes {
     (@unary $routes:ident $handler:ident) => {
         move |call, request| async move { Handlers::$handler(&$routes.0, call, request).await }
     };
-    (@unary_read $routes:ident $handler:ident) => { $crate::routes!(@unary $routes $handler) };
     (@client_stream $routes:ident $handler:ident) => { $crate::routes!(@unary $routes $handler) };
     (@$kind:ident $routes:ident $handler:ident) => {
         move |call, request, responses| async move { Handlers::$handler(&$routes.0, call, request, responses).await }

@@ -18,17 +18,16 @@
 //! | Feature | Adds |
 //! |---|---|
 //! | `client` | `connect` and `endpoint` |
-//! | `server` | `server`, `incoming` and `wait_for_writes` |
+//! | `server` | `server`, `incoming`, `wait_for_writes` and `unfinished_writes` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
 //! | `metrics` | `RequestMetrics`, which counts and times calls for Prometheus |
 //! | `rest` | `rest`, which serves the same handlers as REST and gRPC-Web |
 
 mod client;
-mod codec;
+pub(crate) mod codec;
 #[cfg(any(feature = "client", feature = "server"))]
 mod connection;
-mod decoded_size;
 mod error;
 mod macros;
 mod server;
@@ -45,9 +44,9 @@ pub use self::connection::server;
 #[cfg(feature = "client")]
 pub use self::connection::{ConnectError, connect, endpoint};
 pub use self::error::{MethodError, Problem, StatusError, details};
-#[cfg(feature = "server")]
-pub use self::server::wait_for_writes;
 pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Sender, Server};
+#[cfg(feature = "server")]
+pub use self::server::{unfinished_writes, wait_for_writes};
 #[cfg(feature = "server")]
 pub use crate::listener::incoming;
 #[cfg(feature = "metrics")]
@@ -76,7 +75,8 @@ pub mod __private {
     pub use tonic::codegen::http::Uri;
 
     pub use super::client::{Client, Method, PageFields};
-    pub use super::decoded_size::MessageSizes;
     pub use super::error::{Candidate, Declared, Identity, recognize};
-    pub use super::server::{Exchange, ResponseFuture, Routes, unimplemented};
+    pub use super::server::{Exchange, Routes, unimplemented};
+    pub use crate::decoded_size::MessageSizes;
+    pub use crate::receiving::ResponseFuture;
 }

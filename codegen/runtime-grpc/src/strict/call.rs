@@ -1,15 +1,16 @@
 //! The context of a call: everything that a handler knows in addition to the request.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use counterpart_core::forwarding::{IncomingCall, REQUEST_ID};
 use tokio::sync::watch;
 use tokio::time::Instant;
-use tonic::Extensions;
 use tonic::metadata::MetadataMap;
+use tonic::{Extensions, Status};
 
 use super::contract::Method;
+use crate::receiving::Charge;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
 /// The context of the call being handled: its method, metadata, deadline and cancellation state.
@@ -37,6 +38,9 @@ struct Shared {
     deadline: Instant,
     respond_by: Instant,
     cancelled: watch::Sender<bool>,
+    charge: Mutex<Option<Charge>>,
+    /// The first reason for which reading the request stream failed.
+    rejection: OnceLock<Status>,
 }
 
 impl IncomingCall for Call {
@@ -53,8 +57,8 @@ impl IncomingCall for Call {
     }
 }
 
-/// Keeps [`Call`] unwind safe, as programs may rely on. Only the extensions lack the trait, and
-/// they are never changed.
+/// Keeps [`Call`] unwind safe, as programs may rely on. Only the extensions and the rejection lack
+/// the trait, and they are never changed.
 impl std::panic::RefUnwindSafe for Shared {}
 
 /// Time reserved for sending the response before the caller's deadline, at most a tenth of the
@@ -78,6 +82,8 @@ impl Call {
             deadline: now + timeout,
             respond_by: now + timeout.saturating_sub(SENDING.min(timeout / 10)),
             cancelled: watch::Sender::new(false),
+            charge: Mutex::default(),
+            rejection: OnceLock::new(),
         };
         Self { shared: Arc::new(shared) }
     }
@@ -119,6 +125,19 @@ impl Call {
 
     pub(crate) fn cancel(&self) {
         self.shared.cancelled.send_replace(true);
+    }
+
+    /// Replaces the memory that the request holds.
+    pub(super) fn hold(&self, charge: Option<Charge>) {
+        *self.shared.charge.lock().unwrap_or_else(PoisonError::into_inner) = charge;
+    }
+
+    pub(super) fn reject(&self, status: Status) {
+        self.shared.rejection.get_or_init(|| status);
+    }
+
+    pub(super) fn rejection(&self) -> Option<&Status> {
+        self.shared.rejection.get()
     }
 
     pub(crate) fn respond_by(&self) -> Instant {

@@ -2,12 +2,14 @@
 
 use std::time::Duration;
 
+use counterpart_core::guards::writes::Unfinished;
 use tokio::task::{JoinError, JoinHandle};
 use tonic::Code;
 use tracing::Instrument;
 
 use super::call::Call;
-use super::problem::{MethodError, runtime_error};
+use super::contract::Effect;
+use super::problem::{MethodError, runtime_error, unread_request};
 use crate::coverage::record_strict;
 use crate::span::RpcSpan;
 
@@ -24,6 +26,13 @@ where
     T: Send + 'static,
     E: MethodError,
 {
+    let write = (E::METHOD.effect == Effect::Mutate).then(Unfinished::begin);
+    let running = Running { call: call.clone(), _write: write };
+    let handling = async move {
+        let result = handling.await;
+        running.conclude(result)
+    };
+
     let mut guard = CancelOnDrop {
         call: call.clone(),
         task: tokio::spawn(handling.instrument(span.or_current())),
@@ -53,6 +62,31 @@ fn aborted<E: MethodError>(call: &Call, error: &JoinError) -> E {
     // Users' filters name this target, so it does not follow the path of the module.
     tracing::error!(target: "counterpart_grpc::handler", operation, panicked, "the handler was aborted");
     runtime_error("INTERNAL", "internal error", E::METHOD.effect.interrupted_outcome())
+}
+
+/// Lives as long as a handler, including its cleanup.
+struct Running {
+    call: Call,
+    _write: Option<Unfinished>,
+}
+
+impl Running {
+    /// If reading the request failed, that replaces a success, and the `CANCELLED` that `?` makes
+    /// of it. Any other error says more about what the handler has changed.
+    fn conclude<T, E: MethodError>(self, result: Result<T, E>) -> Result<T, E> {
+        let Some(status) = self.call.rejection() else { return result };
+        match result {
+            Err(error) if error.code().name != "CANCELLED" => Err(error),
+            Err(error) => Err(unread_request(status, error.outcome())),
+            Ok(_) => Err(unread_request(status, E::METHOD.effect.interrupted_outcome())),
+        }
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        self.call.hold(None);
+    }
 }
 
 /// Cancels the call when it is dropped before the handler has returned, and aborts the handler

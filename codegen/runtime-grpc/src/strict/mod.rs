@@ -22,4 +22,5 @@ pub(crate) mod response_stream;
 pub(crate) mod retry_policy;
 #[doc(hidden)]
 pub mod server;
+pub(crate) mod service;
 mod status;

@@ -6,6 +6,8 @@
 use std::fmt::{Debug, Display};
 use std::time::Duration;
 
+use tonic::Status;
+
 use super::contract::{Code, Method, Outcome};
 
 /// The fields that every error of a contract has.
@@ -94,9 +96,9 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
 
 /// An error that does not come from the handler.
 pub(crate) fn runtime_error<E: MethodError>(code: &str, message: &str, outcome: Outcome) -> E {
-    let fields =
-        ErrorFields { message: message.to_owned(), outcome, retryable: false, retry_after: None };
     let code = E::METHOD.code(code);
+    let retryable = code.is_some_and(is_unavailable);
+    let fields = ErrorFields { message: message.to_owned(), outcome, retryable, retry_after: None };
     let error =
         code.and_then(|code| E::from_detail(code, fields.clone(), E::Detail::new(code, fields)));
     error.expect("the generator rejects methods that do not list TIMEOUT, CANCELLED and INTERNAL")
@@ -107,6 +109,24 @@ pub(crate) fn runtime_error<E: MethodError>(code: &str, message: &str, outcome: 
 pub(crate) fn invalid_request<E: MethodError>(message: &str, outcome: Outcome) -> E {
     let code = if E::METHOD.code("INVALID").is_some() { "INVALID" } else { "INTERNAL" };
     runtime_error(code, message, outcome)
+}
+
+/// The error for a request that could not be read, given the status of a standard service.
+pub(super) fn unread_request<E: MethodError>(status: &Status, outcome: Outcome) -> E {
+    let code = match status.code() {
+        tonic::Code::Aborted => "CANCELLED",
+        tonic::Code::DeadlineExceeded => "TIMEOUT",
+        tonic::Code::Unavailable => {
+            let listed = E::METHOD.codes.iter().find(|code| is_unavailable(code));
+            listed.map_or("INTERNAL", |code| code.name)
+        }
+        _ => return invalid_request(status.message(), outcome),
+    };
+    runtime_error(code, status.message(), outcome)
+}
+
+fn is_unavailable(code: &Code) -> bool {
+    code.status == i32::from(tonic::Code::Unavailable)
 }
 
 /// `None` if the duration is negative.

@@ -1,51 +1,105 @@
-//! Receiving a request stream.
+//! Receiving request messages.
 
-use tonic::Streaming;
+use std::future::poll_fn;
 
-use super::codec::Inbound;
+use bytes::Bytes;
+use tonic::{Code, Status};
+
+use super::call::Call;
 use super::interrupted::Interrupted;
+use crate::receiving::{Charge, MessageReader};
+use crate::validation::Violations;
 
-/// The incoming messages for a client-streaming method.
+/// Validates a message of a request.
+pub(super) type Check<Q> = fn(&Q) -> Result<(), Violations>;
+
+/// An incoming request message, or the reason it's refused. Only used by generated server code.
 #[derive(Debug)]
-pub struct Receiver<Q> {
-    messages: Streaming<Inbound<Q>>,
+pub struct Inbound<Q> {
+    pub(super) message: Result<Q, Status>,
+    pub(super) charge: Option<Charge>,
 }
 
-impl<Q> Receiver<Q> {
-    pub(crate) fn new(messages: Streaming<Inbound<Q>>) -> Self {
-        Self { messages }
-    }
-
-    /// Waits for the next message. Returns `None` at the end of the stream, or an error if the
-    /// stream was truncated.
-    pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
-        match self.messages.message().await {
-            Ok(Some(Inbound(decoded))) => decoded.map(Some).map_err(Interrupted::InvalidMessage),
-            Ok(None) => Ok(None),
-            Err(_) => Err(Interrupted::Cancelled),
+impl<Q> Inbound<Q> {
+    /// Fails if the request breaks gRPC's framing or a size limit, which has no contract's error.
+    pub(super) async fn read(
+        mut reader: MessageReader<Q>,
+        check: Check<Q>,
+    ) -> Result<Self, Status> {
+        let encoded = reader.only_message().await;
+        let message = encoded.and_then(|encoded| decode(&mut reader, encoded, check));
+        let has_error = |code| {
+            matches!(code, Code::InvalidArgument | Code::DeadlineExceeded | Code::Unavailable)
+        };
+        match message {
+            Err(status) if !has_error(status.code()) => Err(status),
+            message => Ok(Self { message, charge: Some(reader.into_charge()) }),
         }
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use bytes::Bytes;
-    use http_body_util::{BodyExt, Empty};
-    use tonic::Status;
-    use tonic::codec::Codec;
-    use tonic::codegen::http;
-
-    use super::*;
-    use crate::interruption::noticing_cancellation;
-    use crate::strict::codec::ServerCodec;
-
-    #[tokio::test]
-    async fn a_cancelled_stream_does_not_end_like_a_complete_one() {
-        let cancelled = Empty::<Bytes>::new().map_err(|never| -> Status { match never {} });
-        let cancelled = cancelled.with_trailers(async { Some(Err(Status::cancelled(""))) });
-        let body = noticing_cancellation(http::Request::new(cancelled)).into_body();
-        let messages =
-            Streaming::new_request(ServerCodec::<(), ()>::default().decoder(), body, None, None);
-        assert!(matches!(Receiver::new(messages).message().await, Err(Interrupted::Cancelled)));
+impl<Q> From<Result<Q, prost::DecodeError>> for Inbound<Q> {
+    fn from(decoded: Result<Q, prost::DecodeError>) -> Self {
+        let message = decoded.map_err(|error| Status::invalid_argument(error.to_string()));
+        Self { message, charge: None }
     }
+}
+
+/// A request stream that has no call yet.
+#[derive(Debug)]
+pub struct InboundStream<Q> {
+    pub(super) reader: MessageReader<Q>,
+    pub(super) check: Check<Q>,
+}
+
+/// The incoming messages for a client-streaming method.
+#[derive(Debug)]
+pub struct Receiver<Q> {
+    /// It's dropped when the stream ends or breaks.
+    reader: Option<MessageReader<Q>>,
+    is_broken: bool,
+    check: Check<Q>,
+    call: Call,
+}
+
+impl<Q> Receiver<Q> {
+    pub(super) fn new(InboundStream { reader, check }: InboundStream<Q>, call: Call) -> Self {
+        Self { reader: Some(reader), is_broken: false, check, call }
+    }
+
+    /// Waits for the next message. Returns `None` at the end of the stream, or an error if the
+    /// stream was truncated. After any error, the call fails even if the handler succeeds.
+    pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
+        let Some(reader) = &mut self.reader else {
+            return if self.is_broken { Err(Interrupted::Cancelled) } else { Ok(None) };
+        };
+        let status = match poll_fn(|context| reader.poll_next(context)).await {
+            Ok(Some(encoded)) => match decode(reader, encoded, self.check) {
+                Ok(message) => return Ok(Some(message)),
+                Err(status) => status,
+            },
+            Ok(None) => {
+                self.call.hold(self.reader.take().map(MessageReader::into_charge));
+                return Ok(None);
+            }
+            Err(status) => status,
+        };
+
+        // The messages after an invalid one can still be read.
+        let interrupted = if status.code() == Code::InvalidArgument {
+            Interrupted::InvalidMessage(status.message().to_owned())
+        } else {
+            self.reader = None;
+            self.is_broken = true;
+            Interrupted::Cancelled
+        };
+        self.call.reject(status);
+        Err(interrupted)
+    }
+}
+
+fn decode<Q>(reader: &mut MessageReader<Q>, encoded: Bytes, check: Check<Q>) -> Result<Q, Status> {
+    let message = reader.decode(encoded)?;
+    check(&message).map_err(|violations| Status::invalid_argument(violations.to_string()))?;
+    Ok(message)
 }

@@ -4,20 +4,22 @@
 use std::task::Poll;
 
 use tokio::sync::mpsc;
+use tonic::codegen::tokio_stream::{self, Once};
 use tonic::metadata::MetadataMap;
-use tonic::{Request, Response, Status, Streaming};
+use tonic::{Request, Response, Status};
 use tracing::Instrument;
 
 use super::call::Call;
-use super::codec::Inbound;
 use super::contract::Outcome;
 use super::event_sender::{EventMessage, EventSender};
 use super::handler::run_handler;
 use super::message_sender::{ResponseBody, Sender};
-use super::problem::{MethodError, invalid_request};
-use super::receiver::Receiver;
+use super::problem::{MethodError, unread_request};
+use super::receiver::{Inbound, InboundStream, Receiver};
+pub use super::service::{Exchange, Routes};
 use super::status::to_status;
 use crate::coverage::record_strict;
+pub use crate::receiving::ResponseFuture;
 use crate::span::RpcSpan;
 
 /// Number of messages that are buffered for a slow caller before `send` waits.
@@ -41,7 +43,7 @@ where
 
 /// A request stream, one response message.
 pub async fn gather<Q, R, E, F>(
-    request: Request<Streaming<Inbound<Q>>>,
+    request: Request<InboundStream<Q>>,
     handler: impl FnOnce(Call, Receiver<Q>) -> F,
 ) -> Result<Response<R>, Status>
 where
@@ -72,7 +74,7 @@ where
 
 /// A request stream, a response stream.
 pub fn duplex<Q, R, E, F>(
-    request: Request<Streaming<Inbound<Q>>>,
+    request: Request<InboundStream<Q>>,
     handler: impl FnOnce(Call, Receiver<Q>, Sender<R>) -> F,
 ) -> Result<Response<ResponseBody<R>>, Status>
 where
@@ -102,7 +104,7 @@ where
 
 /// A request stream, numbered events as response.
 pub fn duplex_events<Q, V, E, F>(
-    request: Request<Streaming<Inbound<Q>>>,
+    request: Request<InboundStream<Q>>,
     handler: impl FnOnce(Call, Receiver<Q>, EventSender<V>) -> F,
 ) -> Result<Response<ResponseBody<V>>, Status>
 where
@@ -115,6 +117,11 @@ where
     Ok(send_events(call, span, |call, sender| handler(call, messages, sender)))
 }
 
+/// Turns the response of [`unary`] or [`gather`] into the stream that tonic sends.
+pub fn single<R>(response: Response<R>) -> Response<Once<Result<R, Status>>> {
+    response.map(|message| tokio_stream::once(Ok(message)))
+}
+
 fn begin_span<E: MethodError>(metadata: &MetadataMap) -> RpcSpan {
     let method = format_args!("{}/{}", E::METHOD.service, E::METHOD.name);
     RpcSpan::server(Some(&method), metadata.as_ref())
@@ -124,20 +131,23 @@ fn decode<Q, E: MethodError>(
     request: Request<Inbound<Q>>,
     span: &mut RpcSpan,
 ) -> Result<(Call, Q), Status> {
-    let (metadata, extensions, Inbound(message)) = request.into_parts();
+    let (metadata, extensions, Inbound { message, charge }) = request.into_parts();
     let message = message.map_err(|reason| {
-        let error = invalid_request::<E>(&reason, Outcome::NothingChanged);
+        let error = unread_request::<E>(&reason, Outcome::NothingChanged);
         record_strict(&extensions, &error);
         let status = to_status(error);
         span.end(status.code());
         status
     })?;
-    Ok((Call::new(E::METHOD, metadata, extensions), message))
+    let call = Call::new(E::METHOD, metadata, extensions);
+    call.hold(charge);
+    Ok((call, message))
 }
 
-fn open<Q, E: MethodError>(request: Request<Streaming<Inbound<Q>>>) -> (Call, Receiver<Q>) {
+fn open<Q, E: MethodError>(request: Request<InboundStream<Q>>) -> (Call, Receiver<Q>) {
     let (metadata, extensions, messages) = request.into_parts();
-    (Call::new(E::METHOD, metadata, extensions), Receiver::new(messages))
+    let call = Call::new(E::METHOD, metadata, extensions);
+    (call.clone(), Receiver::new(messages, call))
 }
 
 fn send_messages<R, E, F>(

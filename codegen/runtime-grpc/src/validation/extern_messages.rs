@@ -11,8 +11,7 @@ pub fn unwrapped<T: Message + Default>(wrapper: &impl Message) -> T {
     T::decode(wrapper.encode_to_vec().as_slice()).unwrap_or_default()
 }
 
-/// Declares a type for which generated code can implement the trait, and the codec with which a
-/// strict service checks such requests.
+/// Declares a type for which generated code can implement the trait.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! extern_validation {
@@ -21,21 +20,5 @@ macro_rules! extern_validation {
         /// `Extern(&message).validate()`.
         #[derive(Debug)]
         pub struct Extern<'m, M>(pub &'m M);
-
-        #[doc(hidden)]
-        #[derive(Debug)]
-        pub struct ExternCodec;
-
-        impl ExternCodec {
-            /// tonic's code creates its codec by calling a function of this name.
-            pub fn default<R, Q>() -> $crate::__private::ServerCodec<R, Q>
-            where
-                for<'m> Extern<'m, Q>: $crate::validation::Validate,
-            {
-                $crate::__private::ServerCodec::checking(|message| {
-                    $crate::validation::Validate::validate(&Extern(message))
-                })
-            }
-        }
     };
 }

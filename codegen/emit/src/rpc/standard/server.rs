@@ -218,17 +218,15 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
 /// Prints a line such as `"AddBook" => unary add_book validated,`.
 fn print_route(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     let rpc = string(&method.name.wire);
-    let kind = match (&method.input, &method.output) {
-        (Sent::One(_), Output::One(_)) if method.is_read() => "unary_read",
-        _ => call_kind(method),
-    };
+    let kind = call_kind(method);
+    let effect = if method.is_read() { " read" } else { "" };
     let handler = &method.name.rust;
     let check = match request_check(input, method) {
         RequestCheck::None => "unchecked",
         RequestCheck::Own => "validated",
         RequestCheck::Extern => "validated_extern",
     };
-    sheet.line(format!("{rpc} => {kind} {handler} {check},"));
+    sheet.line(format!("{rpc} => {kind} {handler} {check}{effect},"));
 }
 
 fn request_check(input: Input<'_>, method: &StandardMethod) -> RequestCheck {

@@ -3,15 +3,16 @@
 //! Any page can make a browser send a `GET`, or a `POST` of a form or plain text, without a CORS
 //! preflight. The refusals here keep such requests from causing a side effect.
 
+use std::borrow::Cow;
+
 use prost_types::method_options::IdempotencyLevel;
 use tonic::Status;
 use tonic::body::Body;
-use tonic::codegen::http::{HeaderValue, Method, Request, Response, StatusCode, header};
+use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 
 use super::error::unary_error;
 use super::request::{VERSION, parameter};
 use super::{Codec, has_envelopes};
-use crate::rest::cross_site::{is_json, media_type};
 use crate::rest::routes::{Part, Route};
 use crate::shared_port::is_grpc;
 
@@ -65,6 +66,27 @@ pub(in crate::rest) fn negotiate(request: &Request<Body>, route: &Route) -> Prot
     } else {
         wrong_method(connect_error("expected GET or POST"), "GET, POST")
     }
+}
+
+/// Returns the media type in lowercase and without parameters. It's empty if there is none.
+fn media_type(headers: &HeaderMap) -> Cow<'static, str> {
+    let Some(value) = headers.get(header::CONTENT_TYPE) else { return "".into() };
+    // The usual values need no parsing and no copy, which saves over 500 instructions.
+    if let Some(usual) = ["application/proto", "application/json"].iter().find(|name| value == name)
+    {
+        return (*usual).into();
+    }
+
+    let essence = value.to_str().ok().and_then(|value| value.split(';').next());
+    essence.unwrap_or_default().trim().to_ascii_lowercase().into()
+}
+
+/// Returns true for `application/json` and types such as `application/merge-patch+json`.
+///
+/// A list such as `text/plain,a+json` doesn't count, since a browser might only check its first
+/// type before it skips the preflight.
+fn is_json(media_type: &str) -> bool {
+    media_type == "application/json" || (media_type.ends_with("+json") && !media_type.contains(','))
 }
 
 /// Returns true if a REST request for the gRPC path is an `HttpBody`, which has any media type.

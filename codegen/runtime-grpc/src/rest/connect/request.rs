@@ -13,21 +13,21 @@ use futures_core::Stream;
 use http_body::Frame;
 use http_body_util::StreamBody;
 use tokio::time::{Sleep, sleep};
-use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::http::request::Parts;
 use tonic::codegen::http::{HeaderName, HeaderValue, Method, Request, Uri, header};
+use tonic::{Code, Status};
 
 use super::{Call, Codec, has_envelopes};
 use crate::json::document::Document;
 use crate::json::first_capacity;
-use crate::rest::frames::{self, Framed, Messages};
+use crate::receiving::{Count, RequestBody, too_slow};
+use crate::rest::frames;
 use crate::rest::masks::{MaskCheck, MaskReader};
 use crate::rest::message::{check_limits, invalid_body};
 use crate::rest::parameters::{Parameter, parameters};
 use crate::rest::request::{
-    BodyLimit, EncodedBy, Original, cut_off, lazy_body, read_body, rewrite_head, too_large,
-    too_slow,
+    Original, ServiceSettings, cut_off, lazy_body, read_body, rewrite_head, too_large,
 };
 use crate::timeout::GRPC_TIMEOUT;
 
@@ -57,29 +57,30 @@ pub(super) fn to_grpc(call: &Call, request: Request<Body>) -> Result<Request<Bod
         })?;
         parts.headers.insert(&GRPC_TIMEOUT, timeout);
     }
-    let encoded_by = match call.codec {
-        Codec::Proto => EncodedBy::Client,
-        Codec::Json => EncodedBy::Layer,
+    let corrupt_code = match call.codec {
+        Codec::Proto => Code::InvalidArgument,
+        Codec::Json => Code::Internal,
     };
-    let Original { uri, limit, .. } = rewrite_head(&mut parts, &call.route, encoded_by);
+    let Original { uri, service, .. } = rewrite_head(&mut parts, &call.route, corrupt_code);
 
     let call = call.clone();
     let body = if has_envelopes(&call.route) {
-        let messages = Some(Messages::new(body));
         Body::new(StreamBody::new(RequestEnvelopes {
             call,
             compression,
-            limit,
-            messages,
+            service,
+            unopened: Some(body),
+            body: None,
             timer: None,
         }))
     } else {
         lazy_body(async move {
-            let limit = limit.get();
+            let service = service.get();
+            let limit = service.max_request_size;
             let message = if is_get {
                 message_in_query(&uri, limit)?
             } else {
-                read_body(body, limit, call.settings.body_timeout).await?
+                read_body(body, service, call.settings.body_timeout).await?
             };
             to_frame(&call, &compression.decompress(&message, limit)?, limit)
         })
@@ -212,41 +213,51 @@ impl Compression {
 struct RequestEnvelopes {
     call: Call,
     compression: Compression,
-    limit: BodyLimit,
+    service: ServiceSettings,
+    /// The body until the service asks for a message, and its settings are known.
+    unopened: Option<Body>,
     /// It's dropped at the end of the body, or at the first error.
-    messages: Option<Messages>,
+    body: Option<RequestBody>,
     /// The `body_timeout` of a method that takes a single message.
     timer: Option<Pin<Box<Sleep>>>,
 }
 
 impl RequestEnvelopes {
     fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Result<Option<Bytes>, Status>> {
-        let limit = self.limit.get();
-        let Some(messages) = &mut self.messages else { return Poll::Ready(Ok(None)) };
-        let Poll::Ready(framed) = messages.poll_framed(context, limit) else {
+        let service = self.service.get();
+        if let Some(body) = self.unopened.take() {
+            let pause = service.body_timeout.unwrap_or(self.call.settings.body_timeout);
+            self.body = Some(RequestBody::new(body, service, Some(pause), cut_off));
+        }
+        let Some(body) = &mut self.body else { return Poll::Ready(Ok(None)) };
+
+        let limit = service.max_request_size;
+        let count =
+            if self.call.route.method.is_client_streaming() { Count::Many } else { Count::One };
+        let Poll::Ready(frame) = body.poll_frame(context, count, limit)? else {
             return self.poll_timer(context).map(|()| Err(too_slow()));
         };
+        let Some(frame) = frame else {
+            let is_cut = body.is_inside_frame();
+            let incomplete = || invalid_body("the last envelope is incomplete");
+            return Poll::Ready(if is_cut { Err(incomplete()) } else { Ok(None) });
+        };
+        // The service charges the converted message.
+        body.release_frames();
 
-        let message = match &framed {
-            Framed::Message { flags: 0, bytes } => Ok(Cow::Borrowed(bytes.as_ref())),
-            Framed::Message { flags: COMPRESSED, bytes }
-                if self.compression != Compression::Identity =>
-            {
-                self.compression.decompress(bytes, limit)
+        let bytes = frame.message.ok_or_else(|| too_large(limit))?;
+        let message = match frame.flags {
+            0 => Ok(Cow::Borrowed(bytes.as_ref())),
+            COMPRESSED if self.compression != Compression::Identity => {
+                self.compression.decompress(&bytes, limit)
             }
             // The code is the one that gRPC prescribes for the same mistakes.
-            Framed::Message { flags: COMPRESSED, .. } => Err(Status::internal(
+            COMPRESSED => Err(Status::internal(
                 "a message is compressed, but `Connect-Content-Encoding` names no compression",
             )),
-            Framed::Message { flags, .. } => {
+            flags => {
                 Err(Status::internal(format!("a request envelope has the invalid flags {flags}")))
             }
-            Framed::TooLarge => Err(too_large(limit)),
-            Framed::End(_) if messages.is_truncated() => {
-                Err(invalid_body("the last envelope is incomplete"))
-            }
-            Framed::End(_) => return Poll::Ready(Ok(None)),
-            Framed::Failed(_) => Err(cut_off()),
         };
         Poll::Ready(message.and_then(|message| to_frame(&self.call, &message, limit)).map(Some))
     }
@@ -267,7 +278,7 @@ impl Stream for RequestEnvelopes {
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let next = ready!(self.poll_message(context));
         if !matches!(next, Ok(Some(_))) {
-            self.messages = None;
+            self.body = None;
         }
         Poll::Ready(next.map(|frame| frame.map(Frame::data)).transpose())
     }

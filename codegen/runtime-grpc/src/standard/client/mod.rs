@@ -40,7 +40,7 @@ use self::retries::SharedPolicy;
 pub use self::retries::{MethodName, Retries};
 use super::MethodError;
 use super::codec::{Shape, SharedCodec};
-use super::decoded_size::{DecodedLimit, MessageSizes};
+use crate::decoded_size::{DecodedLimit, MessageSizes};
 use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};

@@ -2,18 +2,15 @@
 
 use std::collections::BTreeSet;
 use std::error::Error;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use counterpart_core::guards::retry_budget::RetryBudget;
 use tonic::{Code, Status};
 
 use super::CallError;
 use crate::standard::details::RetryInfo;
 use crate::standard::{Problem, StatusError};
 use crate::timeout::MAX_TIMEOUT;
-
-/// The cost of one retry in budget points. A call that succeeds without retrying earns one point.
-const RETRY_COST: u32 = 5;
 
 /// A retry policy, which you pass to a generated client's `with_retries`.
 ///
@@ -129,25 +126,24 @@ impl Retries {
 /// A policy and its remaining budget, shared by a client's clones.
 pub(super) struct SharedPolicy {
     settings: Retries,
-    spent_points: Mutex<u32>,
+    budget: RetryBudget,
 }
 
 impl SharedPolicy {
     pub(super) fn new(settings: Retries) -> Self {
-        Self { settings, spent_points: Mutex::new(0) }
+        Self { settings, budget: RetryBudget::default() }
     }
 
     /// Returns true if the method may be retried after this error and this many attempts.
     pub(super) fn allows(&self, path: &str, error: &CallError<StatusError>, attempts: u32) -> bool {
         let settings = &self.settings;
-        let spent_retries = self.spent_points().div_ceil(RETRY_COST);
         let is_unsent = matches!(error, CallError::Transport(status) if is_connect_error(status));
         let is_safe =
             settings.idempotent_paths.contains(path) || (settings.on_connect_error && is_unsent);
         is_safe
             && (error.is_connection_failure() || settings.codes.contains(&error.code()))
             && attempts < settings.attempts
-            && spent_retries < settings.budget
+            && self.budget.has_room(settings.budget)
     }
 
     /// Returns the delay after this many attempts, or `None` if the server rules out a retry.
@@ -165,19 +161,12 @@ impl SharedPolicy {
 
     /// Takes retries out of the budget.
     pub(super) fn charge(&self, retries: u32) {
-        let limit = self.settings.budget.saturating_mul(RETRY_COST);
-        let mut spent = self.spent_points();
-        *spent = spent.saturating_add(retries.saturating_mul(RETRY_COST)).min(limit);
+        self.budget.charge(retries, self.settings.budget);
     }
 
     /// Credits the budget for a call that succeeded after this many attempts.
     pub(super) fn refund(&self, attempts: u32) {
-        let mut spent = self.spent_points();
-        *spent = spent.saturating_sub(if attempts > 1 { RETRY_COST } else { 1 });
-    }
-
-    fn spent_points(&self) -> MutexGuard<'_, u32> {
-        self.spent_points.lock().unwrap_or_else(PoisonError::into_inner)
+        self.budget.refund(attempts);
     }
 }
 

@@ -4,7 +4,6 @@ use std::any::Any;
 use std::fmt;
 use std::ops::Deref;
 use std::panic::Location;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
@@ -16,8 +15,10 @@ use tonic::metadata::{KeyAndValueRef, MetadataMap};
 use tonic::{Code, Request, Status};
 
 use super::Settings;
+use super::write::Progress;
 use crate::call_labels::{CallLabels, ErrorLabels};
 use crate::coverage::record_standard;
+use crate::standard::codec::Shape;
 use crate::timeout::requested_timeout;
 
 /// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has
@@ -41,7 +42,8 @@ struct Shared {
     deadline: Option<Instant>,
     settings: Arc<Settings>,
     naming: Naming,
-    cancels_when_abandoned: AtomicBool,
+    shape: Shape,
+    progress: Progress,
     caller: OnceLock<Box<dyn Any + Send + Sync>>,
     reply: Mutex<Reply>,
 }
@@ -79,6 +81,7 @@ enum HeaderTiming {
 impl Call {
     pub(super) fn new(
         uri: Uri,
+        shape: Shape,
         request: Request<()>,
         settings: Arc<Settings>,
         naming: Naming,
@@ -91,7 +94,8 @@ impl Call {
             deadline,
             settings,
             naming,
-            cancels_when_abandoned: AtomicBool::new(false),
+            shape,
+            progress: Progress::default(),
             caller: OnceLock::new(),
             reply: Mutex::default(),
         }))
@@ -123,9 +127,10 @@ impl Call {
     /// Drops this call's handler as soon as its caller leaves or its deadline expires, instead of
     /// [letting it finish](super::Server#when-a-caller-leaves).
     ///
-    /// Call this first in a long poll, which could otherwise take a task for a caller that's gone.
+    /// Call this first in a long poll. Otherwise, its abandoned handlers count as writes, and can
+    /// reach the limit at which its method refuses calls.
     pub fn cancel_when_abandoned(&self) {
-        self.0.cancels_when_abandoned.store(true, Ordering::Relaxed);
+        self.0.progress.allow_cancellation();
     }
 
     /// Returns the value produced by the [authenticator](super::Server::authenticate), or `None` if
@@ -186,6 +191,9 @@ impl Call {
     /// An earlier error is returned by the client's method, and a later error ends the stream.
     /// Methods without a response stream always send their headers with the response.
     pub fn send_headers(&self) {
+        if self.0.shape.has_response_stream() {
+            self.0.progress.allow_cancellation();
+        }
         let timing = std::mem::replace(&mut self.reply().header_timing, HeaderTiming::Committed);
         if let HeaderTiming::Delayed(response) = timing {
             response.wake();
@@ -200,8 +208,17 @@ impl Call {
         &self.0.settings
     }
 
-    pub(super) fn cancels_when_abandoned(&self) -> bool {
-        self.0.cancels_when_abandoned.load(Ordering::Relaxed)
+    pub(super) fn progress(&self) -> &Progress {
+        &self.0.progress
+    }
+
+    /// A response stream starts when its handler waits, unless the headers are delayed.
+    pub(super) fn note_wait(&self) {
+        if self.0.shape.has_response_stream()
+            && matches!(self.reply().header_timing, HeaderTiming::FirstYield)
+        {
+            self.0.progress.allow_cancellation();
+        }
     }
 
     pub(super) fn set_caller(&self, caller: Box<dyn Any + Send + Sync>) {

@@ -1,40 +1,33 @@
 //! One request on its way: authentication, decoding, validation, the handler, and the response.
 
-use std::any::Any;
-use std::convert::Infallible;
 use std::fmt;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::task::Poll;
 
+use counterpart_core::guards::panics;
 use futures_core::Stream;
 use prost::Message;
 use tokio::sync::mpsc;
 use tonic::body::Body;
 use tonic::codegen::http;
-use tonic::server::{Grpc, StreamingService};
-use tonic::{Code, Request, Response, Status, Streaming};
+use tonic::{Request, Response, Status};
 
 use super::call::{Naming, split_path};
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::traced::traced;
-use super::write::Write;
+use super::write::Running;
 use super::{Call, Failure, Receiver, Sender, Settings};
 use crate::coverage::mark_standard;
-use crate::interruption::noticing_cancellation;
 use crate::proxies::disable_buffering;
+use crate::receiving::{MessageReader, Once, ResponseFuture};
 use crate::span::RpcSpan;
 use crate::standard::MethodError;
 use crate::standard::codec::Shape;
 
 /// Messages that are buffered for a slow caller before [`Sender::send`] waits.
 const BUFFERED_MESSAGES: usize = 16;
-
-/// The response of a [`Server`](super::Server).
-pub type ResponseFuture =
-    Pin<Box<dyn Future<Output = Result<http::Response<Body>, Infallible>> + Send>>;
 
 /// Validates a message of a request.
 pub(super) type Check<Q> = fn(&Q) -> Result<(), Status>;
@@ -49,6 +42,7 @@ pub struct Exchange {
     request: http::Request<Body>,
     settings: Arc<Settings>,
     naming: Naming,
+    is_read: bool,
 }
 
 /// The metadata is not printed, because it contains credentials.
@@ -61,7 +55,7 @@ impl fmt::Debug for Exchange {
 impl Exchange {
     pub(super) fn new(request: http::Request<Body>, settings: Arc<Settings>) -> Self {
         let naming = Naming { labels: request.extensions().get().cloned(), recognize: |_| None };
-        Self { request, settings, naming }
+        Self { request, settings, naming, is_read: false }
     }
 
     /// The name of the called method.
@@ -79,13 +73,21 @@ impl Exchange {
         self
     }
 
+    /// Marks the method as free of side effects, so that its handler ends with its call.
+    #[inline]
+    #[must_use]
+    pub fn read(mut self) -> Self {
+        self.is_read = true;
+        self
+    }
+
     /// Responds to a method that the contract does not have.
     pub fn unknown(self) -> ResponseFuture {
         let span = RpcSpan::server(None, self.request.headers());
         traced(span, None, Box::pin(std::future::ready(Ok(not_implemented().into_http()))))
     }
 
-    /// One request message, one response message. The handler outlives its caller.
+    /// One request message, one response message.
     pub fn unary<Q: Wire, R: Wire, E: MethodError, F>(
         self,
         check: Check<Q>,
@@ -96,26 +98,8 @@ impl Exchange {
     {
         self.marked::<E>().respond(Shape::UNARY, move |call, messages| async move {
             let handling = async {
-                let request = Receiver::only_message(messages, check).await?;
-                conclude(&call, Write::new(&call, Box::pin(handler(call.clone(), request))).await)
-            };
-            Single::respond(&call, guarded(&call, pin!(handling)).await)
-        })
-    }
-
-    /// Like [`Self::unary`], for a method without side effects. The handler ends with its call.
-    pub fn unary_read<Q: Wire, R: Wire, E: MethodError, F>(
-        self,
-        check: Check<Q>,
-        handler: impl FnOnce(Call, Q) -> F + Send + 'static,
-    ) -> ResponseFuture
-    where
-        F: Future<Output = Result<R, Failure<E>>> + Send,
-    {
-        self.marked::<E>().respond(Shape::UNARY, move |call, messages| async move {
-            let handling = async {
-                let request = Receiver::only_message(messages, check).await?;
-                conclude(&call, handler(call.clone(), request).await)
+                let request = only_message(&call, messages, check).await?;
+                conclude(&call, Running::new(&call, Box::pin(handler(call.clone(), request))).await)
             };
             Single::respond(&call, guarded(&call, pin!(handling)).await)
         })
@@ -128,16 +112,16 @@ impl Exchange {
         handler: impl FnOnce(Call, Receiver<Q>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
-        F: Future<Output = Result<R, Failure<E>>> + Send,
+        F: Future<Output = Result<R, Failure<E>>> + Send + 'static,
     {
-        self.marked::<E>().noticing_cancellation().respond(
-            Shape::CLIENT_STREAM,
-            move |call, messages| async move {
-                let requests = Receiver::new(messages, check, call.clone());
-                let handling = async { conclude(&call, handler(call.clone(), requests).await) };
-                Single::respond(&call, guarded(&call, pin!(handling)).await)
-            },
-        )
+        self.marked::<E>().respond(Shape::CLIENT_STREAM, move |call, messages| async move {
+            let requests = Receiver::new(messages, check, call.clone());
+            let handling = async {
+                let running = Running::new(&call, Box::pin(handler(call.clone(), requests)));
+                conclude(&call, running.await)
+            };
+            Single::respond(&call, guarded(&call, pin!(handling)).await)
+        })
     }
 
     /// One request message, a response stream.
@@ -147,10 +131,10 @@ impl Exchange {
         handler: impl FnOnce(Call, Q, Sender<R>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
-        F: Future<Output = Result<(), Failure<E>>> + Send,
+        F: Future<Output = Result<(), Failure<E>>> + Send + 'static,
     {
         self.marked::<E>().respond(Shape::SERVER_STREAM, move |call, messages| async move {
-            let request = guarded(&call, pin!(Receiver::only_message(messages, check))).await;
+            let request = guarded(&call, pin!(only_message(&call, messages, check))).await;
             let request = request.map_err(|status| refusal(&call, status))?;
             stream(call, |call, responses| handler(call, request, responses)).await
         })
@@ -163,9 +147,9 @@ impl Exchange {
         handler: impl FnOnce(Call, Receiver<Q>, Sender<R>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
-        F: Future<Output = Result<(), Failure<E>>> + Send,
+        F: Future<Output = Result<(), Failure<E>>> + Send + 'static,
     {
-        self.marked::<E>().noticing_cancellation().respond(Shape::DUPLEX, move |call, messages| {
+        self.marked::<E>().respond(Shape::DUPLEX, move |call, messages| {
             let requests = Receiver::new(messages, check, call.clone());
             stream(call, |call, responses| handler(call, requests, responses))
         })
@@ -177,55 +161,35 @@ impl Exchange {
         self
     }
 
-    fn noticing_cancellation(self) -> Self {
-        // A request from REST reports that itself, and its other errors have to reach the caller.
-        #[cfg(feature = "rest")]
-        if self.request.extensions().get::<crate::rest::Translated>().is_some() {
-            return self;
-        }
-        Self { request: noticing_cancellation(self.request).map(Body::new), ..self }
-    }
-
-    /// Returns the status for a message that can't be decoded. gRPC prescribes `INTERNAL`, which
-    /// Connect would send as a 500.
-    #[cfg_attr(not(feature = "rest"), allow(clippy::unused_self, reason = "only Connect differs"))]
-    fn corrupt_code(&self) -> Code {
-        #[cfg(feature = "rest")]
-        if let Some(translated) = self.request.extensions().get::<crate::rest::Translated>()
-            && translated.encoded_by == crate::rest::EncodedBy::Client
-        {
-            return Code::InvalidArgument;
-        }
-        Code::Internal
-    }
-
-    /// Every kind of call is a stream in both directions for tonic, which reads nothing of the
-    /// request then. So no message of an unknown caller is decoded.
+    /// Admits the call, and then passes its unread messages to `serve`. So no message of an unknown
+    /// caller is decoded.
     fn respond<Q: Wire, R: Wire, S, F>(
         self,
         shape: Shape,
-        serve: impl FnOnce(Call, Streaming<Q>) -> F + Send + 'static,
+        serve: impl FnOnce(Call, MessageReader<Q>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
         S: Stream<Item = Result<R, Status>> + Send + 'static,
         F: Future<Output = Result<Response<S>, Status>> + Send,
     {
-        let corrupt_code = self.corrupt_code();
-        let Self { request, settings, mut naming } = self;
+        let Self { mut request, settings, mut naming, is_read } = self;
         let uri = request.uri().clone();
-        let codec =
-            shape.server_codec::<R, Q>(uri.path_and_query(), settings.decoded_limit, corrupt_code);
-        let mut grpc = settings.apply(Grpc::new(codec));
+        let messages =
+            MessageReader::new(&mut request, shape.requests, Arc::clone(&settings.messages));
+        let mut grpc = settings.messages.responder::<R>(shape.responses);
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let span_labels = span.is_open().then(|| Arc::clone(naming.labels.get_or_insert_default()));
-        let admit = move |request: Request<Streaming<Q>>| async move {
-            let (metadata, extensions, messages) = request.into_parts();
-            let request = Request::from_parts(metadata, extensions, ());
-            let call = Call::new(uri, request, settings, naming);
+        let admit = move |request: Request<()>| async move {
+            let call = Call::new(uri, shape, request, settings, naming);
             if let Some(authenticator) = &call.settings().authenticator {
                 let caller =
                     guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
                 call.set_caller(caller.map_err(|status| refusal(&call, status))?);
+            }
+            if is_read {
+                call.progress().allow_cancellation();
+            } else {
+                call.settings().backlogs.admit(&call).map_err(|status| refusal(&call, status))?;
             }
             serve(call, messages).await
         };
@@ -245,17 +209,33 @@ impl Exchange {
     }
 }
 
+/// Reads the message of a method without a request stream.
+async fn only_message<Q>(
+    call: &Call,
+    mut reader: MessageReader<Q>,
+    check: Check<Q>,
+) -> Result<Q, Status> {
+    let encoded = reader.only_message().await?;
+    let message = reader.decode(encoded)?;
+    check(&message)?;
+    call.progress().end_request(reader.into_charge());
+    Ok(message)
+}
+
 async fn stream<R: Wire, E: MethodError, F>(
     call: Call,
     handler: impl FnOnce(Call, Sender<R>) -> F + Send + 'static,
 ) -> Result<Response<Streamed<R>>, Status>
 where
-    F: Future<Output = Result<(), Failure<E>>> + Send,
+    F: Future<Output = Result<(), Failure<E>>> + Send + 'static,
 {
     let (sender, messages) = mpsc::channel(BUFFERED_MESSAGES);
     let of_task = call.clone();
     let task = async move {
-        let handling = async { conclude(&of_task, handler(of_task.clone(), Sender(sender)).await) };
+        let handling = async {
+            let future = Box::pin(handler(of_task.clone(), Sender(sender)));
+            conclude(&of_task, Running::new(&of_task, future).await)
+        };
         guarded(&of_task, pin!(handling)).await
     };
     Streamed::respond(call, messages, task).await
@@ -301,40 +281,15 @@ pub(super) fn catch_panic<T>(
     call: &Call,
     poll: impl FnOnce() -> Poll<Result<T, Status>>,
 ) -> Poll<Result<T, Status>> {
-    match catch_unwind(AssertUnwindSafe(poll)) {
-        Ok(polled) => polled,
-        Err(payload) => Poll::Ready(Err(log_panic(call, &*payload))),
-    }
+    panics::catch(poll).unwrap_or_else(|panic| Poll::Ready(Err(log_panic(call, panic.message()))))
 }
 
-fn log_panic(call: &Call, payload: &(dyn Any + Send)) -> Status {
-    let text = payload
-        .downcast_ref::<&str>()
-        .copied()
-        .or_else(|| payload.downcast_ref::<String>().map(String::as_str));
+fn log_panic(call: &Call, panic: &str) -> Status {
     tracing::error!(
         service = call.service(),
         method = call.method(),
-        panic = text,
+        panic,
         "the handler panicked"
     );
     internal_error()
-}
-
-/// A function as the service that tonic calls for one request.
-struct Once<C>(Option<C>);
-
-impl<Q, R, S, F, C> StreamingService<Q> for Once<C>
-where
-    C: FnOnce(Request<Streaming<Q>>) -> F,
-    F: Future<Output = Result<Response<S>, Status>>,
-    S: Stream<Item = Result<R, Status>>,
-{
-    type Response = R;
-    type ResponseStream = S;
-    type Future = F;
-
-    fn call(&mut self, request: Request<Streaming<Q>>) -> F {
-        self.0.take().expect("tonic calls a service once for each request")(request)
-    }
 }

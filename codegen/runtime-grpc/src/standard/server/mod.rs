@@ -19,22 +19,21 @@ use std::task::{Context, Poll};
 
 use bytes::Bytes;
 use counterpart_core::coverage::server_type;
-use tokio::sync::Semaphore;
 use tonic::Status;
 use tonic::body::Body;
-use tonic::codec::{Codec, CompressionEncoding};
 use tonic::codegen::{Body as HttpBody, Service, StdError, http};
-use tonic::server::{Grpc, NamedService};
+use tonic::server::NamedService;
 
 pub use self::call::Call;
-pub use self::exchange::{Exchange, ResponseFuture};
+pub use self::exchange::Exchange;
 use self::failure::BackendStatuses;
 pub use self::failure::{Failure, Internal, unimplemented};
 pub use self::streams::{Interrupted, Receiver, Sender};
 #[cfg(feature = "server")]
-pub use self::write::wait_for_writes;
+pub use self::write::{unfinished_writes, wait_for_writes};
 use super::StatusError;
-use super::decoded_size::{DecodedLimit, MessageSizes};
+use crate::decoded_size::MessageSizes;
+use crate::receiving::{MessageSettings, ResponseFuture, message_setters, refuse_unless_grpc};
 use crate::unread_body::close_if_unread;
 
 /// The generated choice of a handler for each method of a service.
@@ -57,24 +56,31 @@ pub trait Routes: Send + Sync + 'static {
 /// | `INVALID_ARGUMENT` | a request message failed validation |
 /// | `OUT_OF_RANGE` | a message exceeds its size limit |
 /// | `ABORTED` | the request stream was cut off |
-/// | `DEADLINE_EXCEEDED` | the caller's deadline has passed |
+/// | `DEADLINE_EXCEEDED` | the caller's deadline has passed, or a message has [stalled](Self::body_timeout) |
+/// | `UNAVAILABLE` | the [memory budget](Self::buffered_bytes) is spent, or too many writes are abandoned |
 /// | `UNIMPLEMENTED` | the method is unknown or has no handler, or the compression is rejected |
 /// | `INTERNAL` | a message failed to decode |
 /// | `INTERNAL` | the handler panicked or failed with an undeclared error |
 ///
-/// Panic messages are logged, but never sent to the caller.
+/// Panic messages are logged, but never sent to the caller. A request that isn't a `POST` of
+/// `application/grpc` gets the HTTP status 405 or 415.
 ///
 /// # When a caller leaves
 ///
 /// A call is *abandoned* when its caller disconnects or cancels it, or when its deadline expires.
-/// A unary handler that has begun keeps running then, so that a write isn't left half done. It's
-/// cancelled with a warning after another 20 seconds, or if the service already has 1,000
-/// abandoned handlers. It continues on a task of its own, outside your layers, so read their
-/// task-local values before the first `.await`.
+/// A handler is a *write* from the end of its request until its response starts, and an abandoned
+/// write keeps running so that it isn't left half done. It continues on a task of its own, outside
+/// your layers, so read their task-local values before the first `.await`.
+///
+/// While a method has 1,000 abandoned writes, its new calls fail with `UNAVAILABLE` before their
+/// handlers start. An abandoned write that still runs after five minutes is cancelled with a
+/// warning.
 ///
 /// These handlers are dropped at once instead:
 ///
-/// - those of streaming methods
+/// - those that haven't read `None` from their request stream
+/// - those whose response stream has started, which is at their first wait unless they have called
+///   [`Call::delay_headers`]
 /// - those of methods with only `GET` routes, or with the `NO_SIDE_EFFECTS` idempotency level
 /// - those that have called [`Call::cancel_when_abandoned`]
 pub struct Server<R> {
@@ -91,13 +97,8 @@ struct Settings {
     routes_type: &'static str,
     authenticator: Option<Arc<dyn Fn(Call) -> Authentication + Send + Sync>>,
     backend_statuses: BackendStatuses,
-    accepted_encodings: Vec<CompressionEncoding>,
-    sent_encodings: Vec<CompressionEncoding>,
-    max_request_size: Option<usize>,
-    max_response_size: Option<usize>,
-    decoded_limit: DecodedLimit,
-    /// Has a permit for each handler that may outlive its caller.
-    abandoned: Arc<Semaphore>,
+    messages: Arc<MessageSettings>,
+    backlogs: Arc<write::Backlogs>,
 }
 
 impl<R: Routes> Server<R> {
@@ -107,12 +108,8 @@ impl<R: Routes> Server<R> {
             routes_type: server_type(&routes),
             authenticator: None,
             backend_statuses: BackendStatuses::Masked,
-            accepted_encodings: Vec::new(),
-            sent_encodings: Vec::new(),
-            max_request_size: None,
-            max_response_size: None,
-            decoded_limit: DecodedLimit::new(sizes),
-            abandoned: Arc::new(Semaphore::new(write::MAX_ABANDONED)),
+            messages: Arc::new(MessageSettings::new(sizes)),
+            backlogs: Arc::default(),
         };
         Self { routes: Arc::new(routes), settings: Arc::new(settings) }
     }
@@ -160,56 +157,15 @@ impl<R: Routes> Server<R> {
         self.with(|settings| settings.backend_statuses = BackendStatuses::Sent)
     }
 
-    /// Accepts requests compressed with the given encoding.
-    #[must_use]
-    pub fn accept_compressed(self, encoding: CompressionEncoding) -> Self {
-        self.with(|settings| settings.accepted_encodings.push(encoding))
-    }
+    message_setters!();
 
-    /// Compresses responses with the given encoding, if the caller accepts it.
-    ///
-    /// This applies to all of the service's messages, regardless of method or size.
-    #[must_use]
-    pub fn send_compressed(self, encoding: CompressionEncoding) -> Self {
-        self.with(|settings| settings.sent_encodings.push(encoding))
-    }
-
-    /// Sets the maximum size of an incoming message, in bytes. The default is 4 MiB.
-    #[must_use]
-    pub fn max_decoding_message_size(self, limit: usize) -> Self {
-        self.with(|settings| settings.max_request_size = Some(limit))
-    }
-
-    /// Limits how many bytes an incoming message may allocate for lists, maps and boxes. Messages
-    /// over the limit are rejected with `OUT_OF_RANGE` before they're decoded. The default is 128
-    /// MiB.
-    ///
-    /// The contents of string and bytes fields aren't counted. Because a list doubles its capacity
-    /// as it grows, an accepted message can allocate twice the limit. The same goes for a client's
-    /// `with_decoded_limit`.
-    #[must_use]
-    pub fn decoded_limit(self, bytes: usize) -> Self {
-        self.with(|settings| settings.decoded_limit.bytes = bytes)
-    }
-
-    /// Sets the maximum size of an outgoing message, in bytes. There's no limit by default.
-    #[must_use]
-    pub fn max_encoding_message_size(self, limit: usize) -> Self {
-        self.with(|settings| settings.max_response_size = Some(limit))
+    fn message_settings(&mut self) -> &mut MessageSettings {
+        Arc::make_mut(&mut Arc::make_mut(&mut self.settings).messages)
     }
 
     fn with(mut self, change: impl FnOnce(&mut Settings)) -> Self {
         change(Arc::make_mut(&mut self.settings));
         self
-    }
-}
-
-impl Settings {
-    fn apply<C: Codec>(&self, mut grpc: Grpc<C>) -> Grpc<C> {
-        grpc = self.accepted_encodings.iter().copied().fold(grpc, Grpc::accept_compressed);
-        grpc = self.sent_encodings.iter().copied().fold(grpc, Grpc::send_compressed);
-        grpc = self.max_request_size.into_iter().fold(grpc, Grpc::max_decoding_message_size);
-        self.max_response_size.into_iter().fold(grpc, Grpc::max_encoding_message_size)
     }
 }
 
@@ -227,15 +183,12 @@ where
     }
 
     fn call(&mut self, request: http::Request<B>) -> ResponseFuture {
-        #[cfg(feature = "rest")]
-        if let Some(limit) = self.settings.max_request_size
-            && let Some(translated) = request.extensions().get::<crate::rest::Translated>()
-        {
-            translated.limit.set(limit);
-        }
         let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
         // tonic's `GrpcWebLayer` leaves the HTTP version, so its calls can be HTTP/1.
         close_if_unread(request.map(Body::new), |request| {
+            if let Some(refusal) = refuse_unless_grpc(&request) {
+                return refusal;
+            }
             let exchange = Exchange::new(request, Arc::clone(&self.settings));
             if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }
         })

@@ -38,7 +38,7 @@ impl<R: Unpin> Stream for Single<R> {
     }
 }
 
-/// A response stream. Dropping it aborts the handler.
+/// A response stream. Dropping it aborts the handler's task.
 pub(super) struct Streamed<R> {
     /// A message that was received in order to delay the headers.
     first: Option<R>,
@@ -84,6 +84,7 @@ impl<R: Unpin> Streamed<R> {
         {
             return Err(refusal(&body.call, status));
         }
+        body.call.progress().allow_cancellation();
         Ok(Response::from_parts(body.call.take_headers(), body, Extensions::new()))
     }
 

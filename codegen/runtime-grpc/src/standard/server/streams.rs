@@ -6,10 +6,11 @@ use std::task::{Context, Poll, ready};
 
 use futures_core::Stream;
 use tokio::sync::mpsc;
-use tonic::{Status, Streaming};
+use tonic::Status;
 
 use super::Call;
 use super::exchange::Check;
+use crate::receiving::MessageReader;
 
 /// The error returned when a handler can no longer send or receive messages. Propagate it with `?`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,14 +36,16 @@ impl std::error::Error for Interrupted {}
 
 /// A stream of request messages, each of which is validated before it reaches the handler.
 ///
-/// `None` means the caller has finished sending. A truncated stream ends with an error instead.
+/// `None` means the caller has finished sending, and that the handler is now a
+/// [write](super::Server#when-a-caller-leaves). A truncated stream ends with an error instead.
 ///
 /// Cancellation can be delayed by backpressure: if the caller is blocked on messages that the
 /// handler hasn't read, the cancellation only arrives once the handler resumes reading.
 #[doc(alias = "Streaming")]
 #[derive(Debug)]
 pub struct Receiver<Q> {
-    messages: Streaming<Q>,
+    /// It's dropped when the stream ends or fails.
+    reader: Option<MessageReader<Q>>,
     check: Check<Q>,
     call: Call,
     interrupted: Option<Interrupted>,
@@ -52,9 +55,9 @@ pub struct Receiver<Q> {
 }
 
 impl<Q> Receiver<Q> {
-    pub(super) fn new(messages: Streaming<Q>, check: Check<Q>, call: Call) -> Self {
+    pub(super) fn new(reader: MessageReader<Q>, check: Check<Q>, call: Call) -> Self {
         Self {
-            messages,
+            reader: Some(reader),
             check,
             call,
             interrupted: None,
@@ -80,9 +83,19 @@ impl<Q> Receiver<Q> {
             ready!(std::pin::pin!(tokio::task::yield_now()).poll(context));
         }
 
-        let status = match ready!(Pin::new(&mut self.messages).poll_next(context)) {
-            None => return Poll::Ready(Ok(None)),
-            Some(Ok(message)) => match (self.check)(&message) {
+        let Some(reader) = &mut self.reader else { return Poll::Ready(Ok(None)) };
+        let decoded = match ready!(reader.poll_next(context)) {
+            Ok(Some(encoded)) => reader.decode(encoded),
+            Ok(None) => {
+                if let Some(reader) = self.reader.take() {
+                    self.call.progress().end_request(reader.into_charge());
+                }
+                return Poll::Ready(Ok(None));
+            }
+            Err(status) => Err(status),
+        };
+        let status = match decoded {
+            Ok(message) => match (self.check)(&message) {
                 Ok(()) => {
                     #[cfg(feature = "cel")]
                     {
@@ -92,7 +105,7 @@ impl<Q> Receiver<Q> {
                 }
                 Err(status) => status,
             },
-            Some(Err(status)) => status,
+            Err(status) => status,
         };
         Poll::Ready(Err(self.reject(status)))
     }
@@ -100,22 +113,9 @@ impl<Q> Receiver<Q> {
     #[cold]
     fn reject(&mut self, status: Status) -> Interrupted {
         let interrupted = Interrupted::Rejected(status.message().to_owned());
+        self.reader = None;
         self.call.reject(status);
         self.interrupted.insert(interrupted).clone()
-    }
-
-    /// The only message of a method without a request stream.
-    pub(super) async fn only_message(
-        mut messages: Streaming<Q>,
-        check: Check<Q>,
-    ) -> Result<Q, Status> {
-        let message = messages
-            .message()
-            .await?
-            .ok_or_else(|| Status::internal("the request has no message"))?;
-        // This waits for the end of the request. The codec rejects a second message.
-        messages.message().await?;
-        check(&message).map(|()| message)
     }
 }
 

@@ -9,8 +9,8 @@ use tonic::Code;
 use tonic::body::Body;
 use tracing::Instrument;
 
-use super::ResponseFuture;
 use crate::call_labels::{CallLabels, status_code};
+use crate::receiving::ResponseFuture;
 use crate::span::RpcSpan;
 
 /// Reads the status from the response, because tonic creates some itself, such as that for a

@@ -1,24 +1,41 @@
 //! Calls of generated servers and clients.
 
-/// Passes a request of tonic to a handler: `serve!(unary self, Provider::describe, request)`.
+/// Passes a request to a handler:
+/// `serve!(unary self, Provider::describe, exchange.one::<Request, Response>(check))`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! serve {
     // Handlers are called by their path, because `Arc` has functions of its own, such as `clone`.
-    ($kind:ident $adapter:ident, $handler:path, $request:ident) => {{
+    (
+        $kind:ident $adapter:ident, $handler:path,
+        $exchange:ident.$receive:ident::<$request:ty, $response:ty>($check:expr)
+    ) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
-        let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::$kind($request, |call, request| async move {
-            $handler(&*handlers, call, request).await
+        $exchange.$receive::<$request, $response, _, _>($check, |request| async move {
+            let request = $crate::__private::served_by(&handlers, request);
+            let responding = $crate::server::$kind(request, |call, request| async move {
+                $handler(&*handlers, call, request).await
+            });
+            responding.await.map($crate::server::single)
         })
-        .await
     }};
-    ($kind:ident $adapter:ident, $handler:path, $request:ident, sender) => {{
+    (
+        $kind:ident $adapter:ident, $handler:path,
+        $exchange:ident.$receive:ident::<$request:ty, $response:ty>($check:expr), sender
+    ) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
-        let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::$kind($request, |call, request, sender| async move {
-            $handler(&*handlers, call, request, sender.into()).await
-        })
+        $exchange.$receive::<$request, $response, $crate::ResponseBody<$response>, _>(
+            $check,
+            |request| async move {
+                let request = $crate::__private::served_by(&handlers, request);
+                $crate::server::$kind::<_, $response, _, _>(
+                    request,
+                    |call, request, sender| async move {
+                        $handler(&*handlers, call, request, sender.into()).await
+                    },
+                )
+            },
+        )
     }};
 }
 

@@ -13,9 +13,10 @@ mod layout;
 use std::fmt;
 use std::sync::OnceLock;
 
-use tonic::Status;
+use counterpart_core::guards::budget::ALLOWANCE;
+use tonic::{Code, Status};
 
-use self::count::{Refusal, check};
+use self::count::{Refusal, count};
 use self::layout::Layouts;
 
 /// 32 times the default limit of an encoded message.
@@ -42,50 +43,60 @@ impl fmt::Debug for MessageSizes {
 
 /// The most memory that one received message may take.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct DecodedLimit {
+pub(crate) struct DecodedLimit {
     sizes: &'static MessageSizes,
-    pub(super) bytes: usize,
+    pub(crate) bytes: usize,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Direction {
+pub(crate) enum Direction {
     Request,
     Response,
 }
 
 impl DecodedLimit {
-    pub(super) fn new(sizes: &'static MessageSizes) -> Self {
+    pub(crate) fn new(sizes: &'static MessageSizes) -> Self {
         Self { sizes, bytes: DEFAULT_LIMIT }
     }
 
-    /// Checks a message of the method with this path. The statuses are those with which tonic
-    /// refuses a message that is too long, or that it cannot decode.
-    pub(super) fn check(
+    /// Returns the most that a message of this length can take, for the method with this path.
+    pub(crate) fn upper_bound(self, path: &str, direction: Direction, length: usize) -> usize {
+        let layouts = self.layouts();
+        // The bound for the whole contract saves short messages the search for their method.
+        let for_any_method = length.saturating_mul(layouts.most_per_byte);
+        if for_any_method <= self.bytes.min(ALLOWANCE) {
+            return for_any_method;
+        }
+        let message = layouts.of_method(path, direction);
+        message.map_or(0, |message| length.saturating_mul(layouts.most_per_byte_of(message)))
+    }
+
+    /// Returns what a message takes. If that's over the limit, the code is the one with which tonic
+    /// refuses a message that is too long.
+    pub(crate) fn measure(
         self,
         path: &str,
         direction: Direction,
         encoded: &[u8],
-    ) -> Result<(), Status> {
-        let layouts = self.sizes.layouts.get_or_init(|| Layouts::new(self.sizes.descriptors));
-        // The bound for the whole contract saves short messages the search for their method.
-        if encoded.len().saturating_mul(layouts.most_per_byte) <= self.bytes {
-            return Ok(());
-        }
-        let Some(message) = layouts.of_method(path, direction) else { return Ok(()) };
-        if encoded.len().saturating_mul(layouts.most_per_byte_of(message)) <= self.bytes {
-            return Ok(());
-        }
+        corrupt_code: Code,
+    ) -> Result<usize, Status> {
+        let layouts = self.layouts();
+        let Some(message) = layouts.of_method(path, direction) else { return Ok(0) };
 
         let (message_kind, setting) = match direction {
             Direction::Request => ("request", "the server's `decoded_limit`"),
             Direction::Response => ("response", "the client's `with_decoded_limit`"),
         };
-        check(layouts, message, encoded, self.bytes).map_err(|refusal| match refusal {
+        count(layouts, message, encoded, self.bytes).map_err(|refusal| match refusal {
             Refusal::TooLarge => Status::out_of_range(format!(
                 "the decoded {message_kind} would take more than {} bytes, {setting}",
                 self.bytes
             )),
-            Refusal::Malformed => Status::internal("failed to decode Protobuf message"),
+            Refusal::Malformed => Status::new(corrupt_code, "failed to decode Protobuf message"),
         })
+    }
+
+    fn layouts(self) -> &'static Layouts {
+        self.sizes.layouts.get_or_init(|| Layouts::new(self.sizes.descriptors))
     }
 }

@@ -14,13 +14,16 @@ pub(super) enum Refusal {
     Malformed,
 }
 
-pub(super) fn check(
+/// Returns the bytes that the message allocates.
+pub(super) fn count(
     layouts: &Layouts,
     message: usize,
     mut encoded: &[u8],
     limit: usize,
-) -> Result<(), Refusal> {
-    Counter { layouts, left: limit, depth: 0 }.message(message, &mut encoded, End::OfBytes)
+) -> Result<usize, Refusal> {
+    let mut counter = Counter { layouts, left: limit, depth: 0 };
+    counter.message(message, &mut encoded, End::OfBytes)?;
+    Ok(limit - counter.left)
 }
 
 struct Counter<'l> {

@@ -77,6 +77,13 @@ impl Access {
         Some(response)
     }
 
+    /// Keeps the service from refusing an allowed origin's forms as cross-site requests.
+    pub(crate) fn vouch_for(&self, request: &mut Request<Body>) {
+        if let Self::Allowed(_) = self {
+            request.headers_mut().insert("sec-fetch-site", HeaderValue::from_static("same-site"));
+        }
+    }
+
     pub(crate) fn add_headers(&self, headers: &mut HeaderMap) {
         headers.append(VARY, HeaderValue::from_static("Origin"));
         let Self::Allowed(origin) = self else { return };

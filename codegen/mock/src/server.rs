@@ -130,10 +130,11 @@ impl Server {
         }
     }
 
-    async fn respond(&self, request: Request<Body>) -> Response<Body> {
+    async fn respond(&self, mut request: Request<Body>) -> Response<Body> {
         let method = request.method().clone();
         let target = request.uri().clone();
         let access = Access::of(request.headers(), &self.origins);
+        access.vouch_for(&mut request);
         let mock = lock(&self.mock).clone();
         let own = access.preflight(&request).or_else(|| self.refuse_foreign_page(&mock, &request));
         let mut response = match own {

@@ -9,6 +9,7 @@ use super::{Client, Error};
 use crate::message::body::Body;
 use crate::message::draft::Payload;
 use crate::message::{Draft, Format, Media, Parameter, RequestSpec, ResponseSpec, Statuses};
+use counterpart_core::guards::dot_segments::DotSegment;
 use http::Uri;
 use http::header::HOST;
 use std::pin::Pin;
@@ -97,7 +98,7 @@ fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall {
 /// another server, and `..` would leave the base path.
 fn is_path(uri: &Uri) -> bool {
     let Some(rest) = uri.path().strip_prefix('/') else { return false };
-    let is_parent = |segment: &str| segment.to_ascii_lowercase().replace("%2e", ".") == "..";
+    let is_parent = |segment| DotSegment::of_url(segment) == Some(DotSegment::Parent);
     uri.authority().is_none()
         && !rest.starts_with(['/', '\\'])
         && !rest.split(['/', '\\']).any(is_parent)

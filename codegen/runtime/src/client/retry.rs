@@ -11,7 +11,6 @@ use crate::message::random::random_bytes;
 use crate::message::{Effect, Retry, RetryWhen};
 use http::header::RETRY_AFTER;
 use http::{HeaderMap, StatusCode};
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, SystemTime};
 
 /// The maximum number of attempts, unless the contract defines it.
@@ -28,12 +27,6 @@ pub(super) struct FailedCall<'o> {
     pub(super) has_key: bool,
     /// The delay that the retry policy's hook has read from the response.
     pub(super) custom_delay: Option<Duration>,
-}
-
-/// The repetitions that a client and its clones have made without success.
-#[derive(Default)]
-pub(super) struct RepetitionBudget {
-    points: Mutex<u32>,
 }
 
 impl FailedCall<'_> {
@@ -62,27 +55,6 @@ impl FailedCall<'_> {
             && self.has_key
             && self.history.attempts > 1
             && self.history.effect == Effect::Unknown
-    }
-}
-
-impl RepetitionBudget {
-    /// The points of one repetition. A call that succeeds at once earns a single point.
-    const REPETITION: u32 = 5;
-
-    /// Charges a repetition, and returns true, unless that would exceed the limit.
-    pub(super) fn charge(&self, most_repetitions: u32) -> bool {
-        let mut points = self.points.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_covered = points.div_ceil(Self::REPETITION) < most_repetitions;
-        if is_covered {
-            *points = points.saturating_add(Self::REPETITION);
-        }
-        is_covered
-    }
-
-    /// Credits a call that has succeeded with this number of attempts.
-    pub(super) fn reward(&self, attempts: u32) {
-        let mut points = self.points.lock().unwrap_or_else(PoisonError::into_inner);
-        *points = points.saturating_sub(if attempts > 1 { Self::REPETITION } else { 1 });
     }
 }
 

@@ -147,7 +147,7 @@ impl UnsentCall {
                     has_discarded_token = judge_tokens(outgoing, &outcome);
                 }
                 if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
-                    self.client.0.budget.reward(history.attempts);
+                    self.client.0.budget.refund(history.attempts);
                     return outcome;
                 }
                 outcome
@@ -205,7 +205,7 @@ impl UnsentCall {
         if deadline.remaining().is_some_and(|remaining| remaining <= delay) {
             return None;
         }
-        if !settings.budget.charge(settings.repetition.budget) {
+        if !settings.budget.try_charge(settings.repetition.budget) {
             tracing::debug!("the budget for repetitions is used up");
             return None;
         }

@@ -5,12 +5,12 @@ use super::credential::WITHOUT_SCHEME;
 use super::decoded_limit::DecodedLimit;
 use super::forwarding::ForwardingSchemes;
 use super::into_transport::{IntoTransport, Target};
-use super::retry::RepetitionBudget;
 use super::servers::Route;
 use super::{Client, Credential, OperationServer, Repetition, Tolerance, Transport};
 use crate::clock::Instant;
 use crate::json::Mode;
 use crate::message::show::HeaderNames;
+use counterpart_core::guards::retry_budget::RetryBudget;
 use http::{HeaderMap, HeaderName, HeaderValue, Uri};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -61,7 +61,7 @@ pub(super) struct Settings {
     /// The longest delay before a retry. If the server asks for more, the call fails instead.
     pub(super) longest_delay: Duration,
     /// Clones share it even if their settings differ, because they call the same server.
-    pub(super) budget: Arc<RepetitionBudget>,
+    pub(super) budget: Arc<RetryBudget>,
 }
 
 impl Client {

@@ -186,6 +186,10 @@ pub(crate) mod parameter {
     pub(crate) const PAIRS: &str = "must be a list of names and values";
     pub(crate) const LABEL: &str = "must begin with a dot";
     pub(crate) const MATRIX: &str = "must begin with a semicolon and its name";
+    #[cfg(feature = "server")]
+    pub(crate) const PARENT_SEGMENT: &str = "must not contain a `..` segment";
+    #[cfg(feature = "server")]
+    pub(crate) const ABSOLUTE: &str = "must not begin with a slash";
     pub(crate) const NO_LIST: &str = "must not be a list";
     pub(crate) const NO_PROPERTIES: &str = "must not have properties";
     pub(crate) const NEEDS_PROPERTIES: &str = "must be given as `name[property]=value`";

@@ -39,7 +39,6 @@ pub(crate) mod foreign;
 mod internal_cause;
 mod kind;
 pub(crate) mod media;
-#[cfg(any(feature = "client", feature = "serve"))]
 pub(crate) mod method;
 mod notation;
 mod pairs;
@@ -52,7 +51,7 @@ mod plain;
 pub(crate) mod query_repair;
 pub(crate) mod random;
 pub(crate) mod raw_request;
-mod read_style;
+pub(crate) mod read_style;
 pub(crate) mod reader;
 pub(crate) mod received;
 #[cfg(feature = "server")]

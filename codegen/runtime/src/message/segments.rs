@@ -6,6 +6,7 @@
 use super::percent::{Keep, Plus, decode, decode_bytes, push};
 use super::template::{Part, parts};
 use super::{Parameter, RequestSpec};
+use counterpart_core::guards::dot_segments;
 use counterpart_core::path_template::PathTemplate;
 use std::fmt::Write;
 
@@ -42,12 +43,11 @@ pub(super) fn encode(parameter: &Parameter, pattern: &str, value: &str) -> Resul
 }
 
 /// Returns true if an encoded path has `.` or `..` as a segment, for any server: some decode the
-/// path before they split it, split at `\` too, or drop what follows a `;`.
+/// path before they split it.
 pub(super) fn has_dot_segment(path: &str) -> bool {
     let decoded = decode_bytes(path.as_bytes(), Plus::Itself);
     let bytes = decoded.as_deref().unwrap_or(path.as_bytes());
-    let mut segments = bytes.split(|byte| matches!(byte, b'/' | b'\\'));
-    segments.any(|segment| matches!(segment.split(|byte| *byte == b';').next(), Some(b"." | b"..")))
+    dot_segments::find(bytes).next().is_some()
 }
 
 /// Returns true if no request has one segment in place of each parameter.

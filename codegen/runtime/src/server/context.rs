@@ -1,20 +1,24 @@
 //! The parts of a request that are known before its body arrives.
 
-use super::budget::{ConnectionUsage, Reservation};
+use super::content::receive;
+use super::handling::write::WriteState;
 use super::phase_groups::Plan;
 use super::policies::policy::{Canonical, GateId};
 use super::request_id::RequestId;
 use super::routing::captures::Captures;
 use super::routing::router::SkippedRouter;
+use super::routing::traversal;
 use super::surface::Operation;
 use crate::json::decoding::meter::Room;
 use crate::json::{Mode, Tape, Value};
 use crate::message::Place;
+use crate::message::body::BodyError;
 use crate::message::body::watch::Watch;
 use crate::message::fields::{Fields, Sources};
 use crate::message::percent::{Plus, decode};
 use crate::message::query_repair::with_joined_lists;
 use axum::extract::OriginalUri;
+use counterpart_core::guards::budget::{Budget, Reservation};
 use std::borrow::Cow;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
@@ -33,8 +37,11 @@ pub struct Context {
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
     pub(super) skipped_router: Option<SkippedRouter>,
+    /// The memory of the service, which applies unless the request comes from `serve`.
+    pub(super) budget: Arc<Budget>,
     /// Set if the body is too small for a reservation, but the decoded request needs one.
     pub(super) reservation: OnceLock<Arc<Reservation>>,
+    pub(super) write: WriteState,
 }
 
 /// The target and the header fields are omitted, because they contain credentials.
@@ -50,13 +57,11 @@ impl fmt::Debug for Context {
 /// The memory stays taken until the handler has returned and has dropped its `Call`.
 impl Room for Context {
     fn grant(&self, bytes: usize) -> bool {
-        self.reservation().is_none_or(|reservation| reservation.grant(bytes))
+        self.reservation().grant(bytes)
     }
 
     fn give_back(&self, bytes: usize) {
-        if let Some(reservation) = self.reservation() {
-            reservation.give_back(bytes);
-        }
+        self.reservation().give_back(bytes);
     }
 
     fn limit(&self) -> Option<usize> {
@@ -67,19 +72,17 @@ impl Room for Context {
 /// The room for the items of a stream. The context holds it, so it cannot be the context itself.
 #[derive(Debug)]
 pub(super) struct ItemRoom {
-    reservation: Option<Arc<Reservation>>,
+    reservation: Arc<Reservation>,
     limit: usize,
 }
 
 impl Room for ItemRoom {
     fn grant(&self, bytes: usize) -> bool {
-        self.reservation.as_ref().is_none_or(|reservation| reservation.grant(bytes))
+        self.reservation.grant(bytes)
     }
 
     fn give_back(&self, bytes: usize) {
-        if let Some(reservation) = &self.reservation {
-            reservation.give_back(bytes);
-        }
+        self.reservation.give_back(bytes);
     }
 
     fn limit(&self) -> Option<usize> {
@@ -111,29 +114,34 @@ impl Context {
         self.body_watch.get_or_init(Arc::default).clone()
     }
 
-    /// The reservation of the request in the memory of its server; `None` in other servers than
-    /// `serve`.
-    pub(super) fn reservation(&self) -> Option<&Arc<Reservation>> {
-        super::content::receive::reservation(&self.parts.extensions).or_else(|| {
-            let usage = self.usage()?;
-            Some(self.reservation.get_or_init(|| Arc::new(Reservation::empty(usage.clone()))))
+    /// Returns the reason why reading the request's body has failed in the handler, if it has.
+    #[inline]
+    pub(super) fn take_body_error(&self) -> Option<BodyError> {
+        self.body_watch.get()?.take_error()
+    }
+
+    /// The request's share of the memory budget.
+    fn reservation(&self) -> &Arc<Reservation> {
+        receive::reservation(&self.parts.extensions).unwrap_or_else(|| {
+            self.reservation.get_or_init(|| {
+                #[cfg(feature = "serve")]
+                if let Some(peer) = self.peer() {
+                    return Arc::new(Reservation::for_connection(peer.usage.clone()));
+                }
+                Arc::new(Reservation::for_request(self.budget.clone()))
+            })
         })
     }
 
     pub(super) fn room_for_items(&self) -> ItemRoom {
-        ItemRoom { reservation: self.reservation().cloned(), limit: self.decoded_limit }
+        ItemRoom { reservation: self.reservation().clone(), limit: self.decoded_limit }
     }
 
+    /// The request's connection, if it comes from `serve`.
     #[cfg(feature = "serve")]
-    fn usage(&self) -> Option<&Arc<ConnectionUsage>> {
+    pub(super) fn peer(&self) -> Option<&super::serving::Peer> {
         let skipped = self.skipped_router.as_ref().map(|router| &router.peer);
-        skipped.or_else(|| self.parts.extensions.get()).map(|peer| &peer.usage)
-    }
-
-    #[cfg(not(feature = "serve"))]
-    #[expect(clippy::unused_self, reason = "only `serve` has a budget")]
-    fn usage(&self) -> Option<&Arc<ConnectionUsage>> {
-        None
+        skipped.or_else(|| self.parts.extensions.get())
     }
 
     /// The extensions of the request, including those of a router that it has skipped.
@@ -168,7 +176,9 @@ impl Context {
             query,
             headers: &self.parts.headers,
         };
-        Fields::read_with(&self.plan.layout, &sources)
+        let mut fields = Fields::read_with(&self.plan.layout, &sources);
+        traversal::refuse(&mut fields);
+        fields
     }
 
     fn capture(&self, name: &str) -> Option<&str> {

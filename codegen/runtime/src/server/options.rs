@@ -36,6 +36,14 @@ pub struct Options {
     ///
     /// `None` means 128 MiB.
     pub decoded_limit: Option<usize>,
+    /// The memory budget for request bodies and their decoded values, unless the service runs under
+    /// `serve`, whose `ConnectionLimits::buffered_bytes` applies instead.
+    ///
+    /// A request is charged until its handler ends, and a line or event stream for one item at a
+    /// time. While the budget is exhausted, requests that need more than 64 KiB get a 503.
+    ///
+    /// `None` means 512 MiB, shared with the other HTTP and gRPC services in the process.
+    pub buffered_bytes: Option<usize>,
     /// The timeout for receiving a request body. For streaming and multipart bodies, it's the
     /// maximum gap between chunks.
     ///
@@ -56,7 +64,10 @@ pub struct Options {
     /// authentication and authorization. `None` means no limit. It doesn't apply to pass-through
     /// handlers.
     ///
-    /// Requests that miss the deadline get a 503. The default is `None`.
+    /// Requests that miss the deadline get a 503. A `POST` or `PATCH` handler that has begun
+    /// [keeps running](super::Service#when-a-caller-leaves). **A `PUT` or `DELETE` handler is
+    /// cancelled, even in the middle of a write**, because clients retry these. The default is
+    /// `None`.
     pub deadline: Option<Duration>,
     /// Whether to keep the `X-Request-Id` that a caller sends, instead of generating one.
     ///
@@ -82,6 +93,7 @@ impl Default for Options {
         Self {
             body_limit: 2 << 20,
             decoded_limit: None,
+            buffered_bytes: None,
             body_timeout: Duration::from_secs(30),
             heartbeat: Some(Duration::from_secs(15)),
             deadline: None,

@@ -8,6 +8,7 @@ use super::handling::error_mapping::ErrorMappings;
 use super::surface::{Fault, Operation, Surface};
 use crate::message::Format;
 use crate::message::fields::Layout;
+use counterpart_core::guards::writes::Backlog;
 
 /// A check of a request before its handler is called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -69,6 +70,7 @@ pub(super) struct Plan {
     /// True if the check of the parameters may be left to the decoding for the handler.
     pub(super) postpones_parameters: bool,
     pub(super) error_mappings: ErrorMappings,
+    pub(super) backlog: Backlog,
 }
 
 impl Plan {
@@ -115,6 +117,7 @@ impl Plan {
                     last: content,
                     postpones_parameters,
                     error_mappings: ErrorMappings::default(),
+                    backlog: Backlog::default(),
                 };
             };
             if content.iter().any(|phase| phase.checks_content()) {

@@ -8,14 +8,17 @@
 
 use super::access::authorization::{Check, Denial};
 use super::access::caller::Caller;
+use super::access::cross_site;
 use super::access::security::{Need, PresentedCredentials, presented_credentials};
 use super::content::content_check::{check_content, check_parameters};
 use super::content::json_form;
 use super::content::receive::{self, ChosenMedia};
 use super::content::upload::receive_parts;
 use super::context::Context;
+use super::deadline::until;
 use super::handling::exchange::Exchange;
 use super::handling::guard::{Panicked, guarded};
+use super::handling::write::Write;
 use super::phase_groups::Phase;
 use super::policies::audit::{AuditEntry, AuditOutcome};
 use super::policies::policy::{AuditPlace, AuditWhen};
@@ -33,7 +36,6 @@ use bytes::Bytes;
 use std::future::poll_fn;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Instant;
 use tracing::Instrument;
 
 /// One request, and what the phases have found out about it.
@@ -141,11 +143,14 @@ impl<'a> Pipeline<'a> {
     pub(super) async fn run(&mut self) -> Result<HandlerResponse, Rejection> {
         let context = self.context;
         let plan = &context.plan;
-        if let Err(rejection) = self.check_groups().await {
-            self.check_postponed_parameters()?;
-            return Err(rejection);
-        }
-        let outcome = self.call_handler(plan.last).await;
+        let mut write = match self.check_groups().await.and_then(|()| Write::begin(context)) {
+            Ok(write) => write,
+            Err(rejection) => {
+                self.check_postponed_parameters()?;
+                return Err(rejection);
+            }
+        };
+        let outcome = self.call_handler(plan.last, write.as_mut()).await;
         if outcome.is_err() {
             self.check_postponed_parameters()?;
         }
@@ -215,6 +220,10 @@ impl<'a> Pipeline<'a> {
         &mut self,
         presented: Vec<PresentedCredentials<'_>>,
     ) -> Result<(), Rejection> {
+        if presented.iter().any(|credentials| credentials.is_automatic) {
+            cross_site::check(self.inner, self.context)?;
+        }
+
         let mut lacking = None;
         let mut bearer_error = None;
         for credentials in presented {
@@ -471,7 +480,7 @@ impl<'a> Pipeline<'a> {
             self.set_content(Received::Absent);
             return Ok(());
         }
-        json_form::check(self.context, self.accepted, bytes)
+        json_form::check(self.inner, self.context, self.accepted, bytes)
     }
 
     fn set_content(&mut self, content: Received) {
@@ -531,6 +540,7 @@ impl<'a> Pipeline<'a> {
     async fn call_handler(
         &mut self,
         phases: &'static [Phase],
+        write: Option<&mut Write<'_>>,
     ) -> Result<HandlerResponse, Rejection> {
         if self.context.plan.is_pass_through
             && let RequestBody::Unread(body) = &mut self.body
@@ -548,10 +558,19 @@ impl<'a> Pipeline<'a> {
             handler.call(Exchange { handler, context, caller, object, message, phases })
         });
         // Without a deadline, skipping the future of `until` saves 60 instructions.
-        let outcome = match context.handler_deadline() {
-            None => response.await,
-            deadline => until(deadline, response).await.map_err(Rejection::after_call)?,
+        let outcome = match (write, context.handler_deadline()) {
+            (Some(write), _) => write.finish(response).await.map_err(Rejection::after_call)?,
+            (None, None) => response.await,
+            (None, deadline) => until(deadline, response).await.map_err(Rejection::after_call)?,
         };
+
+        // A handler that ignores an error in its request's body has only seen a part of it.
+        if matches!(&outcome, Ok(Ok(response)) if response.is_success)
+            && let Some(error) = context.take_body_error()
+        {
+            tracing::info!(%error, "the request body has failed, so the handler's success isn't sent");
+            return Err(receive::rejection(error).after_call());
+        }
         outcome.unwrap_or_else(|panicked| Err(Rejection::from(panicked).after_call()))
     }
 
@@ -596,10 +615,4 @@ impl<'a> Pipeline<'a> {
             Rejection::internal().caused_by(InternalCause::new(cause))
         })
     }
-}
-
-async fn until<F: Future>(deadline: Option<Instant>, work: F) -> Result<F::Output, Rejection> {
-    let Some(deadline) = deadline else { return Ok(work.await) };
-    let outcome = tokio::time::timeout_at(deadline.into(), work).await;
-    outcome.map_err(|_| Rejection::fault(Fault::Timeout, response_text::HANDLER_TIMEOUT))
 }

@@ -3,6 +3,7 @@
 use super::access::signature::{
     NeedsSignatureCheck, SignatureCheck, inspect, with_raw_body, wrong_signature,
 };
+use super::content::receive;
 use super::refusals::rejection::Rejection;
 use super::refusals::response_text;
 use super::service::Service;
@@ -115,6 +116,7 @@ impl<S> Receiver<S> {
 impl Receiver {
     async fn receive(self, request: Request) -> Result<Response, Infallible> {
         let (mut parts, body) = request.into_parts();
+        receive::reserve(&mut parts.extensions, &body, &self.service.inner.budget);
         let admitted = async {
             let bytes = self.service.receive_raw(&parts, body, None).await?;
             self.admit(&parts, &bytes).await.map(|path| (path, bytes))

@@ -1,44 +1,43 @@
 //! The tower service of a contract.
 
-use super::access::challenge::add_challenges;
-use super::content::receive::is_patch;
+use super::access::cross_site::CrossSite;
+use super::content::receive::{self, is_patch};
 use super::context::{Context, sent_path, sent_uri};
 use super::handling::error_mapping::ErrorMappings;
-use super::handling::guard::{Guarded, guarded};
 use super::handling::handler::Handler;
+use super::handling::write::WriteState;
 use super::options::{DECODED_LIMIT, Options};
 use super::phase_groups::Plan;
-use super::pipeline::Pipeline;
 use super::receiver::SelectedPath;
 use super::refusals::error_response::ErrorContext;
 use super::refusals::refusal::{Refusal, RefusalHook};
 use super::refusals::rejection::Rejection;
 use super::refusals::response_text;
-use super::request_id::{self, RequestId};
-use super::responses::response::{HandlerResponse, ProblemCode, header};
-use super::responses::response_stream::prepare_stream;
+use super::request_id;
+use super::responses::response::ProblemCode;
 use super::routing::base_paths::BasePaths;
 use super::routing::captures::Captures;
 use super::routing::entrance::{Entrance, Match};
-use super::routing::layers::{self, Entered, LayeredFuture, Layers};
+use super::routing::layers::{self, Entered, Layers};
+use super::routing::nesting::hidden_operation;
 use super::routing::route::{Found, Routes};
 use super::routing::router::SkippedRouter;
+use super::running::{ResponseFuture, finish};
 use super::surface::{Operation, ServiceError, Surface};
 use crate::json::Mode;
-use crate::message::draft::correct_length;
 use axum::body::Body;
 use counterpart_core::coverage;
-use http::header::CONTENT_LENGTH;
+use counterpart_core::guards::budget::Budget;
+use counterpart_core::guards::cross_site::TrustedOrigins;
 use http::request::Parts;
-use http::{Method, Request, Response, StatusCode, Uri, Version};
+use http::{Method, Request, Response, Uri};
 use std::convert::Infallible;
 use std::fmt;
 use std::marker::PhantomData;
 use std::panic::Location;
-use std::pin::Pin;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
-use std::task::{Poll, ready};
+use std::task::Poll;
 use std::time::Instant;
 
 #[derive(Clone)]
@@ -54,6 +53,9 @@ pub(super) struct Inner {
     /// The type of the router, by which `counterpart coverage` recognizes test doubles.
     router_type: &'static str,
     pub(super) options: Options,
+    /// The memory for requests that don't come from `serve`.
+    pub(super) budget: Arc<Budget>,
+    pub(super) cross_site: CrossSite,
     /// Only tolerant services and receivers of webhooks are not strict.
     pub(super) mode: Mode,
     /// Set once the log has explained a 403 for a caller whose authenticator reported no scopes.
@@ -73,6 +75,20 @@ pub(super) struct Inner {
 ///
 /// A webhook router returns a `Service<`[`NeedsSignatureCheck`](super::NeedsSignatureCheck)`>`,
 /// which can't be served yet.
+///
+/// # When a caller leaves
+///
+/// A request is *abandoned* when its caller disconnects, its [deadline](Options::deadline) expires,
+/// or a layer drops it. The handler of a safe method such as `GET` is then dropped, and so is one
+/// that has called [`cancel_when_abandoned`](super::Call::cancel_when_abandoned). Any other handler
+/// that has begun keeps running, so that a write isn't left half done.
+///
+/// If the caller of `serve` disconnects, the whole request runs to its end. In the other cases, the
+/// handler continues for up to five minutes on a task of its own. That's outside your layers, so
+/// it loses their permits and task-local values. With other servers, await
+/// [`wait_for_writes`](super::wait_for_writes) before you exit.
+///
+/// While an operation has 1,000 abandoned handlers, its new requests get a 503.
 #[derive(Clone)]
 pub struct Service<S = ()> {
     pub(super) inner: Arc<Inner>,
@@ -104,6 +120,8 @@ impl Service {
             handler,
             router_type,
             options,
+            budget: Budget::shared().clone(),
+            cross_site: CrossSite::new(surface),
             mode: Mode::Strict,
             has_explained_scopes,
             layers,
@@ -173,7 +191,8 @@ impl<S> Service<S> {
     /// and `nest_service` strip.
     ///
     /// Use this when you mount the service on a nested route and the document lists full paths.
-    /// Without it, the service below would see `/admin/users` as `/users`, and run that operation.
+    /// Without it, the service below would see `/admin/users` as `/users`, and respond with 404. If
+    /// the document has both paths, it responds with 500 and logs why.
     ///
     /// ```
     /// # use counterpart::server::Service;
@@ -216,7 +235,35 @@ impl<S> Service<S> {
     /// Replaces the default options.
     #[must_use]
     pub fn with_options(self, options: Options) -> Self {
-        self.change(|inner| inner.options = options)
+        self.change(|inner| {
+            inner.budget =
+                options.buffered_bytes.map_or_else(|| Budget::shared().clone(), Budget::new);
+            inner.options = options;
+        })
+    }
+
+    /// Lets pages from these origins, such as `https://app.example`, write with the user's
+    /// credentials. Calling this again replaces the list.
+    ///
+    /// A page on any site can make a browser send a `POST` without a CORS preflight, if it has no
+    /// token and its body is a form, plain text or absent. If an operation's `security` accepts a
+    /// cookie, Basic authentication or a client certificate, the service responds with 403 to such
+    /// a request from another site. Subdomains of one site count as the same site.
+    ///
+    /// Browsers only name the site to HTTPS and loopback addresses. Elsewhere, the host in `Origin`
+    /// must equal `Host` or `X-Forwarded-Host`, apart from the port.
+    ///
+    /// An invalid origin is ignored with a warning.
+    #[doc(alias = "csrf")]
+    #[must_use]
+    pub fn with_trusted_origins(self, origins: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let mut trusted = TrustedOrigins::default();
+        for origin in origins {
+            if let Err(error) = trusted.add(origin.as_ref()) {
+                tracing::warn!("{error}");
+            }
+        }
+        self.change(|inner| inner.cross_site.trusted = trusted)
     }
 
     /// Disables all operations with the given tag. Callers receive the contract's "not provisioned"
@@ -428,6 +475,7 @@ impl Service {
         if inner.matches_original_uri && !is_returning {
             parts.uri = sent_uri(&parts).clone();
         }
+        receive::reserve(&mut parts.extensions, &body, &inner.budget);
 
         let rejection = match inner.find(entrance, &parts) {
             Ok(Target { plan, layers: Some(layers), .. })
@@ -440,14 +488,12 @@ impl Service {
                 let entered =
                     Entered { service: self.clone(), operation: operation.id, request_id };
                 let request = Request::from_parts(parts, body);
-                return ResponseFuture(State::Layered(layers::pass(
-                    layers, operation, entered, request,
-                )));
+                return ResponseFuture::layered(layers::pass(layers, operation, entered, request));
             }
             Ok(target) if entered.is_some() => {
                 let response = self.start(target, parts, body, None);
-                if let (Some(entered), State::Running(running)) = (entered, &response.0) {
-                    entered.request_id.get_or_init(|| running.context.request_id.clone());
+                if let (Some(entered), Some(context)) = (entered, response.context()) {
+                    entered.request_id.get_or_init(|| context.request_id.clone());
                 }
                 return response;
             }
@@ -499,11 +545,13 @@ impl Service {
             },
             decoded_limit: inner.options.decoded_limit.unwrap_or(DECODED_LIMIT),
             body_watch: OnceLock::new(),
+            budget: inner.budget.clone(),
             reservation: OnceLock::new(),
+            write: WriteState::default(),
             skipped_router,
             parts,
         });
-        ResponseFuture(State::Running(Running::new(inner.clone(), context, body)))
+        ResponseFuture::running(inner.clone(), context, body)
     }
 }
 
@@ -531,7 +579,7 @@ impl Inner {
     }
 
     /// Records an error for `counterpart coverage`.
-    fn record_error(&self, operation: &Operation, response: &Response<Body>) {
+    pub(super) fn record_error(&self, operation: &Operation, response: &Response<Body>) {
         let status = response.status().as_u16();
         let code = response.extensions().get::<ProblemCode>();
         let error =
@@ -589,156 +637,26 @@ impl Inner {
             Found::OtherMethods(allow) => return Err(Rejection::method_not_allowed(&allow)),
             Found::Operation(..) | Found::Nothing => None,
         };
-        found.ok_or_else(not_found)
-    }
-}
-
-/// The response future for [`Service`].
-pub struct ResponseFuture(State);
-
-enum State {
-    /// The response does not depend on any operation.
-    Ready(Option<Box<Response<Body>>>),
-    /// The request passes through the layers of its operation.
-    Layered(LayeredFuture),
-    Running(Running),
-}
-
-impl ResponseFuture {
-    pub(super) fn ready(response: Response<Body>) -> Self {
-        Self(State::Ready(Some(Box::new(response))))
-    }
-
-    #[cfg(feature = "serve")]
-    pub(super) fn operation(&self) -> Option<&'static Operation> {
-        if let State::Running(running) = &self.0 { Some(running.context.operation()) } else { None }
-    }
-}
-
-impl Future for ResponseFuture {
-    type Output = Result<Response<Body>, Infallible>;
-
-    fn poll(mut self: Pin<&mut Self>, context: &mut std::task::Context<'_>) -> Poll<Self::Output> {
-        match &mut self.0 {
-            State::Ready(response) => Poll::Ready(Ok(*response.take().unwrap_or_default())),
-            State::Layered(response) => response.as_mut().poll(context).map(Ok),
-            State::Running(running) => running.poll(context).map(Ok),
+        let target = found.ok_or_else(not_found)?;
+        if entrance != Entrance::Direct && !self.matches_original_uri && selected.is_none() {
+            self.check_nesting(target.plan.operation, parts)?;
         }
+        Ok(target)
     }
-}
 
-impl fmt::Debug for ResponseFuture {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("ResponseFuture")
-    }
-}
-
-/// The result of an operation, and whether the client may still be sending a body that nobody
-/// reads.
-type Outcome = (Result<HandlerResponse, Rejection>, bool);
-
-/// A request that an operation handles, with its tracing span. Panics become the contract's
-/// response for them.
-struct Running {
-    inner: Arc<Inner>,
-    context: Arc<Context>,
-    span: tracing::Span,
-    outcome: Guarded<'static, Outcome>,
-}
-
-impl Running {
-    fn new(inner: Arc<Inner>, context: Arc<Context>, body: Body) -> Self {
-        let operation = context.operation().id;
-        let span = tracing::info_span!(
-            "operation",
-            operation,
-            request_id = context.request_id.as_str(),
-            status = tracing::field::Empty,
-            otel.kind = tracing::field::Empty,
-            trace_id = tracing::field::Empty
+    /// Fails if the request was meant for another operation than the one that was `found`.
+    fn check_nesting(&self, found: &Operation, parts: &Parts) -> Result<(), Rejection> {
+        let hidden = hidden_operation(&self.routes, self.surface.operations, parts);
+        let Some(meant) = hidden.filter(|meant| meant.id != found.id) else { return Ok(()) };
+        tracing::error!(
+            operation = meant.id,
+            other_operation = found.id,
+            help = "call `match_original_uri()` on the service",
+            "axum's `nest` has stripped a part of the operation's path, so the request would run \
+             another operation"
         );
-        super::span::begin(&span, &context);
-        let outcome = guarded(|| Box::pin(run(inner.clone(), context.clone(), body)));
-        Self { inner, context, span, outcome }
+        Err(Rejection::internal())
     }
-
-    fn poll(&mut self, context: &mut std::task::Context<'_>) -> Poll<Response<Body>> {
-        let _entered = self.span.enter();
-        let outcome = ready!(Pin::new(&mut self.outcome).poll(context));
-        let (outcome, has_unread_body) =
-            outcome.unwrap_or_else(|panicked| (Err(panicked.into()), true));
-        let operation = self.context.operation();
-        let is_recorded =
-            coverage::is_recording() && !outcome.as_ref().is_ok_and(|response| response.is_success);
-        let mut response = match outcome {
-            Ok(HandlerResponse { passed: Some(response), .. }) => response.map(Body::from),
-            Ok(mut response) => {
-                prepare_stream(&mut response, &self.context, self.inner.options.heartbeat);
-                // The handler may have kept its `Call`.
-                let request = Arc::get_mut(&mut self.context).map(|context| &mut context.parts);
-                let mut response = response.into_http_with(request);
-                add_challenges(&mut response, self.inner.surface, Some(operation), None);
-                if self.context.plan.is_negotiated {
-                    super::content::accept::add_vary(response.headers_mut());
-                }
-                response
-            }
-            Err(rejection) => {
-                let instance = self.context.instance();
-                let request_id = self.context.request_id.as_str();
-                self.inner.error_context(Some(operation), instance, request_id).response(rejection)
-            }
-        };
-        if is_recorded {
-            self.inner.record_error(operation, &response);
-        }
-        super::span::end(&self.span, response.status());
-        if self.context.skipped_router.is_none() {
-            response.extensions_mut().insert(operation);
-        }
-        Poll::Ready(finish(
-            response,
-            &self.context.parts,
-            &self.context.request_id,
-            has_unread_body,
-        ))
-    }
-}
-
-async fn run(inner: Arc<Inner>, context: Arc<Context>, body: Body) -> Outcome {
-    let mut pipeline = Pipeline::new(&inner, &context, body);
-    let outcome = pipeline.run().await;
-    (outcome, pipeline.has_unread_body())
-}
-
-/// Adds the header fields that every response has, and removes the body if the request method is
-/// `HEAD`.
-pub(super) fn finish(
-    mut response: Response<Body>,
-    parts: &Parts,
-    id: &RequestId,
-    has_unread_body: bool,
-) -> Response<Body> {
-    // the contract can declare the header, and the handler set it
-    response.headers_mut().entry(request_id::NAME).or_insert_with(|| id.to_header());
-    // an HTTP/1 connection cannot be used again before the body has been read
-    if has_unread_body && parts.version < Version::HTTP_2 {
-        response.headers_mut().insert(http::header::CONNECTION, header("close"));
-    }
-    let length = http_body::Body::size_hint(response.body()).exact();
-    if parts.method == Method::HEAD {
-        if let Some(length @ 1..) = length {
-            response.headers_mut().insert(CONTENT_LENGTH, length.into());
-            *response.body_mut() = Body::empty();
-        } else {
-            // An empty body says nothing about the length of the response to `GET`. axum would
-            // announce 0 for it, but announces no length for a stream.
-            *response.body_mut() = Body::from_stream(crate::message::body::Body::empty());
-        }
-    } else if response.status() != StatusCode::NOT_MODIFIED {
-        correct_length(response.headers_mut(), length);
-    }
-    response
 }
 
 impl tower_service::Service<Request<Body>> for Service {

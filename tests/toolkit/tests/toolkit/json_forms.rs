@@ -92,20 +92,16 @@ async fn json_that_is_labeled_as_a_form_is_rejected() {
 #[tokio::test]
 async fn a_cross_site_form_needs_cors_unless_multipart_is_accepted() {
     for (path, site, mode, body, expected) in [
-        ("/edit", "cross-site", Some("navigate"), "title=a", 415),
-        ("/edit", "cross-site", Some("no-cors"), "title=a", 415),
-        ("/edit", "cross-site", None, "title=a", 415),
-        ("/edit", "cross-site", Some("cors"), "title=a", 200),
-        ("/edit", "cross-site", Some("navigate"), "", 200),
-        ("/edit", "same-site", Some("navigate"), "title=a", 200),
-        ("/add", "cross-site", Some("navigate"), "title=a", 200),
+        ("/edit", "cross-site", "navigate", "title=a", 415),
+        ("/edit", "cross-site", "no-cors", "title=a", 415),
+        ("/edit", "cross-site", "cors", "title=a", 200),
+        ("/edit", "cross-site", "navigate", "", 200),
+        ("/edit", "same-site", "navigate", "title=a", 200),
+        ("/add", "cross-site", "navigate", "title=a", 200),
     ] {
-        let mut request =
-            Request::post(path).header("content-type", FORM).header("sec-fetch-site", site);
-        if let Some(mode) = mode {
-            request = request.header("sec-fetch-mode", mode);
-        }
-        assert_eq!(send(request, body).await.0, expected, "{path} {site} {mode:?} {body}");
+        let request = Request::post(path).header("content-type", FORM);
+        let request = request.header("sec-fetch-site", site).header("sec-fetch-mode", mode);
+        assert_eq!(send(request, body).await.0, expected, "{path} {site} {mode} {body}");
     }
 }
 

@@ -6,7 +6,8 @@
 
 use super::input::{name_of, pairs};
 use crate::json::violation::echo;
-use crate::message::percent::{Keep, Plus, decode, push};
+use crate::message::percent::{Keep, push};
+use counterpart_core::guards::dot_segments::DotSegment;
 use http::Uri;
 
 /// The facts against which a URL is resolved.
@@ -30,8 +31,7 @@ impl Surroundings<'_> {
         let url = escaped(url.split_once('#').map_or(url, |(url, _)| url).trim());
         let (location, query) = url.split_once('?').unwrap_or((url.as_str(), ""));
         let path = self.path_of(location)?;
-        let is_dots =
-            |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
+        let is_dots = |segment| DotSegment::of_url(segment).is_some();
         // A transport that joins URLs would take the text after `//` for a host.
         if path.starts_with("//") || path.split('/').any(is_dots) {
             return Err(OUTSIDE.to_owned());

@@ -9,6 +9,7 @@ use crate::message::segments::{self, has_dot_segment};
 use crate::message::unrepresentable::{dropped_null, objection};
 use crate::message::write_style::{encoded, pairs, scalar, text};
 use crate::message::{Parameter, Place, Style};
+use counterpart_core::guards::dot_segments::DotSegment;
 use http::{HeaderName, HeaderValue};
 use std::borrow::Cow;
 
@@ -193,8 +194,7 @@ impl Draft {
     /// The rest of a path is written as it is. It must not end the path, or leave it when a URL
     /// parser normalizes it.
     fn rest(&mut self, parameter: &'static Parameter, text: &str) {
-        let is_dots =
-            |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
+        let is_dots = |segment| DotSegment::of_url(segment).is_some();
         if !text.bytes().all(|byte| byte.is_ascii_graphic() && !b"?#\\".contains(&byte)) {
             self.fault(parameter, "contains characters that must be percent-encoded");
         } else if text.split('/').any(is_dots) {

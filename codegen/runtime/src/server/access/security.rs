@@ -1,6 +1,7 @@
 //! Security schemes, and the credentials that requests contain for them.
 
 use super::caller::Caller;
+use super::cross_site::is_automatic;
 use crate::message::Parameter;
 use crate::message::fields::cookie;
 use crate::message::percent::{Plus, decode};
@@ -158,6 +159,8 @@ pub type AuthenticationFuture<'a> =
 pub struct PresentedCredentials<'a> {
     tokens: Vec<(&'static str, Token)>,
     requirement: SecurityRequirement,
+    /// True if the operation lists these credentials, and a browser could have attached them all.
+    pub(crate) is_automatic: bool,
     /// The header fields of the request.
     pub headers: &'a HeaderMap,
 }
@@ -189,7 +192,7 @@ impl fmt::Debug for PresentedCredentials<'_> {
             .field("tokens", &self.tokens)
             .field("requirement", &self.requirement)
             .field("headers", &HeaderNames(self.headers))
-            .finish()
+            .finish_non_exhaustive()
     }
 }
 
@@ -201,6 +204,8 @@ type Alternative = &'static [(usize, &'static [&'static str])];
 pub(crate) struct ScopedAlternative {
     schemes: Alternative,
     scopes: &'static [&'static str],
+    /// See [`PresentedCredentials::is_automatic`].
+    is_automatic: bool,
 }
 
 /// The credentials that an operation evaluates.
@@ -244,9 +249,11 @@ pub(crate) fn access(surface: &Surface, operation: &Operation) -> Access {
         operation.security.iter().copied().filter(|schemes| !schemes.is_empty()).collect();
     if operation.security.is_empty() {
         // an operation requires no scopes of the alternatives of others
-        let others = all_alternatives(surface)
-            .into_iter()
-            .map(|schemes| ScopedAlternative { schemes, scopes: &[] });
+        let others = all_alternatives(surface).into_iter().map(|schemes| ScopedAlternative {
+            schemes,
+            scopes: &[],
+            is_automatic: false,
+        });
         return Access { alternatives: others.collect(), need: Need::None };
     }
     let is_optional = own.len() < operation.security.len();
@@ -256,8 +263,11 @@ pub(crate) fn access(surface: &Surface, operation: &Operation) -> Access {
         // the contract has no response for invalid credentials
         None => Need::None,
     };
-    let own =
-        own.into_iter().map(|schemes| ScopedAlternative { schemes, scopes: all_scopes(schemes) });
+    let own = own.into_iter().map(|schemes| {
+        let mut kinds = schemes.iter().filter_map(|(index, _)| surface.schemes.get(*index));
+        let is_automatic = kinds.all(|scheme| is_automatic(scheme.kind));
+        ScopedAlternative { schemes, scopes: all_scopes(schemes), is_automatic }
+    });
     Access { alternatives: own.collect(), need }
 }
 
@@ -309,7 +319,7 @@ pub(crate) fn presented_credentials<'a>(
     parts: &'a http::request::Parts,
 ) -> Vec<PresentedCredentials<'a>> {
     let mut presented = Vec::new();
-    for &ScopedAlternative { schemes, scopes } in &plan.access.alternatives {
+    for &ScopedAlternative { schemes, scopes, is_automatic } in &plan.access.alternatives {
         let schemes = schemes.iter().map(|(index, _)| surface.schemes.get(*index));
         let tokens = |cookies| -> Option<Vec<_>> {
             schemes
@@ -324,8 +334,12 @@ pub(crate) fn presented_credentials<'a>(
             if schemes.clone().flatten().any(is_cookie) { tokens(Cookies::AsSent) } else { None };
         let as_sent = as_sent.filter(|as_sent| Some(as_sent) != decoded.as_ref());
         let requirement = SecurityRequirement { operation: plan.operation.id, scopes };
-        let credentials =
-            |tokens| PresentedCredentials { tokens, requirement, headers: &parts.headers };
+        let credentials = |tokens| PresentedCredentials {
+            tokens,
+            requirement,
+            is_automatic,
+            headers: &parts.headers,
+        };
         presented.extend(decoded.into_iter().chain(as_sent).map(credentials));
     }
     presented

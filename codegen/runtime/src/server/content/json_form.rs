@@ -6,13 +6,19 @@ use super::receive::wrong_media_type;
 use crate::message::{Format, Media};
 use crate::server::context::Context;
 use crate::server::refusals::rejection::Rejection;
-use http::HeaderMap;
+use crate::server::service::Inner;
 
 /// Rejects a mislabeled or cross-site form as if the operation accepted no forms.
-pub(crate) fn check(context: &Context, accepted: &[Media], body: &[u8]) -> Result<(), Rejection> {
+pub(crate) fn check(
+    inner: &Inner,
+    context: &Context,
+    accepted: &[Media],
+    body: &[u8],
+) -> Result<(), Rejection> {
     // Any website can submit multipart too, so such an operation already needs its own defense.
     let takes_multipart = accepted.iter().any(|media| matches!(media.format, Format::Multipart(_)));
-    let is_forgeable = !takes_multipart && is_cross_site_without_cors(&context.parts.headers);
+    let is_forgeable =
+        !takes_multipart && inner.cross_site.find_forgeable(&context.parts).is_some();
     if !is_forgeable && !looks_like_json(body) {
         return Ok(());
     }
@@ -25,11 +31,4 @@ pub(crate) fn check(context: &Context, accepted: &[Media], body: &[u8]) -> Resul
 fn looks_like_json(body: &[u8]) -> bool {
     let text = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
     matches!(text.trim_ascii_start().first(), Some(b'{' | b'['))
-}
-
-/// No script can have set the credential's header on such a request, so a login proxy must have
-/// added it from the user's cookie.
-fn is_cross_site_without_cors(headers: &HeaderMap) -> bool {
-    let has = |name, value| headers.get_all(name).iter().any(|sent| sent == value);
-    has("sec-fetch-site", "cross-site") && !has("sec-fetch-mode", "cors")
 }

@@ -8,13 +8,13 @@ use crate::message::body::{Body, BodyError, Gathered, NoRoom};
 use crate::message::media::{choose, essence, field_text};
 use crate::message::received::Received;
 use crate::message::{Format, Media};
-use crate::server::budget::Reservation;
 use crate::server::context::Context;
 use crate::server::options::Options;
 use crate::server::refusals::rejection::{Rejection, RejectionKind, RequestViolation};
 use crate::server::refusals::response_text;
 use crate::server::surface::{Fault, ServiceError};
 use bytes::Bytes;
+use counterpart_core::guards::budget::{ALLOWANCE, Budget, Reservation};
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
 use http::{Extensions, HeaderMap, HeaderName, Method};
@@ -220,8 +220,28 @@ pub(crate) fn rejection(error: BodyError) -> Rejection {
     }
 }
 
-/// The reservation of a body in the memory of its server. Small bodies have none, nor do those of
-/// other servers than `serve`.
+/// Returns true if a body is known to fit into the allowance of the memory budget.
+#[inline]
+pub(crate) fn is_small(body: &axum::body::Body) -> bool {
+    http_body::Body::size_hint(body).upper().is_some_and(|length| length <= ALLOWANCE as u64)
+}
+
+/// Gives a body a [`reservation`] if it needs one and its server hasn't. Under `serve`, that's the
+/// case if a layer has decompressed it.
+#[inline]
+pub(crate) fn reserve(extensions: &mut Extensions, body: &axum::body::Body, budget: &Arc<Budget>) {
+    if is_small(body) || reservation(extensions).is_some() {
+        return;
+    }
+    #[cfg(feature = "serve")]
+    if let Some(peer) = extensions.get::<crate::server::serving::Peer>() {
+        extensions.insert(Arc::new(Reservation::for_connection(peer.usage.clone())));
+        return;
+    }
+    extensions.insert(Arc::new(Reservation::for_request(budget.clone())));
+}
+
+/// The reservation of a body in the memory budget. Small bodies may have none.
 pub(crate) fn reservation(extensions: &Extensions) -> Option<&Arc<Reservation>> {
     extensions.get()
 }

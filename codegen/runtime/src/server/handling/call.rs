@@ -133,6 +133,14 @@ impl<W> Call<W> {
         Some(self.deadline()?.saturating_duration_since(tokio::time::Instant::now().into_std()))
     }
 
+    /// Drops this call's handler as soon as its caller leaves or its deadline expires, instead of
+    /// [letting it finish](crate::server::Service#when-a-caller-leaves).
+    ///
+    /// Call this first in a long poll or a costly computation behind `POST`.
+    pub fn cancel_when_abandoned(&self) {
+        self.context.write.cancel_when_abandoned();
+    }
+
     /// Returns the proof that the call passed its authorization check.
     pub fn witness(&self) -> &W {
         &self.witness

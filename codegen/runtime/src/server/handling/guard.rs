@@ -1,10 +1,9 @@
 //! Catching panics, so that they only affect the call in which they occur.
 
-use super::failure::{log_panic, panic_message};
+use super::failure::log_panic;
 use crate::message::InternalCause;
 use crate::server::refusals::rejection::Rejection;
-use std::any::Any;
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use counterpart_core::guards::panics::{Panic, catch};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
@@ -13,9 +12,9 @@ use std::task::{Context, Poll};
 pub(crate) struct Panicked(pub(crate) InternalCause);
 
 impl Panicked {
-    fn logged(payload: &(dyn Any + Send)) -> Self {
-        log_panic(payload);
-        Self(InternalCause::new(format_args!("the operation panicked: {}", panic_message(payload))))
+    fn logged(panic: &Panic) -> Self {
+        log_panic(panic);
+        Self(InternalCause::new(format_args!("the operation panicked: {}", panic.message())))
     }
 }
 
@@ -32,7 +31,7 @@ pub(crate) struct Guarded<'a, T>(Result<Boxed<'a, T>, Panicked>);
 
 /// Creates a future and catches its panics, including those while it is created.
 pub(crate) fn guarded<'a, T>(make: impl FnOnce() -> Boxed<'a, T>) -> Guarded<'a, T> {
-    Guarded(catch_unwind(AssertUnwindSafe(make)).map_err(|payload| Panicked::logged(&*payload)))
+    Guarded(catch(make).map_err(|panic| Panicked::logged(&panic)))
 }
 
 impl<T> Future for Guarded<'_, T> {
@@ -43,10 +42,10 @@ impl<T> Future for Guarded<'_, T> {
             Ok(future) => future,
             Err(panicked) => return Poll::Ready(Err(panicked.clone())),
         };
-        match catch_unwind(AssertUnwindSafe(|| future.as_mut().poll(context))) {
+        match catch(|| future.as_mut().poll(context)) {
             Ok(poll) => poll.map(Ok),
-            Err(payload) => {
-                let panicked = Panicked::logged(&*payload);
+            Err(panic) => {
+                let panicked = Panicked::logged(&panic);
                 self.0 = Err(panicked.clone());
                 Poll::Ready(Err(panicked))
             }

@@ -82,18 +82,23 @@ impl Stream for ResponseStream {
         };
         this.next_heartbeat = None;
 
+        if matches!(item, Some(Ok(_))) {
+            return Poll::Ready(item);
+        }
+
+        // The response must not look complete, even if its stream has ignored that error.
+        let request_id = &this.request_id;
+        if let Some(error) = this.request_body.as_ref().and_then(|watch| watch.take_error()) {
+            tracing::info!(target: LOG_TARGET,
+                cause = &error as &dyn std::error::Error,
+                request_id,
+                "the response ends early, because the request body has failed"
+            );
+            return Poll::Ready(item.or(Some(Err(error))));
+        }
         if let Some(Err(error)) = &item {
             let cause = error as &dyn std::error::Error;
-            let request_id = &this.request_id;
-            if this.request_body.as_ref().and_then(|watch| watch.take_error()).is_some() {
-                tracing::info!(target: LOG_TARGET,
-                    cause,
-                    request_id,
-                    "the response ends early, because the request body has failed"
-                );
-            } else {
-                tracing::error!(target: LOG_TARGET, cause, request_id, "the response stream failed");
-            }
+            tracing::error!(target: LOG_TARGET, cause, request_id, "the response stream failed");
         }
         Poll::Ready(item)
     }

@@ -4,7 +4,8 @@ use super::base_paths::BasePaths;
 use super::entrance::Entrance;
 use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
-use crate::server::service::{ResponseFuture, Service};
+use crate::server::running::ResponseFuture;
+use crate::server::service::Service;
 use crate::server::surface::Operation;
 use axum::body::Body;
 use axum::extract::{Request, State};
@@ -127,13 +128,13 @@ pub(crate) struct SkippedRouter {
     /// A handler that keeps its `Call` must not keep itself alive.
     router: Weak<axum::Router>,
     #[cfg(feature = "serve")]
-    pub(crate) peer: crate::server::budget::Peer,
+    pub(crate) peer: crate::server::serving::Peer,
     extensions: OnceLock<Extensions>,
 }
 
 impl SkippedRouter {
     #[cfg(feature = "serve")]
-    pub(crate) fn new(router: Weak<axum::Router>, peer: crate::server::budget::Peer) -> Self {
+    pub(crate) fn new(router: Weak<axum::Router>, peer: crate::server::serving::Peer) -> Self {
         Self { router, peer, extensions: OnceLock::new() }
     }
 

@@ -10,9 +10,10 @@
 //! and the operation, which saves four allocations.
 
 use super::router::SkippedRouter;
-use crate::server::budget::Peer;
 use crate::server::receiver::Receiver;
-use crate::server::service::{ResponseFuture, Service};
+use crate::server::running::ResponseFuture;
+use crate::server::service::Service;
+use crate::server::serving::Peer;
 use crate::server::surface::Operation;
 use axum::body::Body;
 use http::header::CONTENT_LENGTH;
@@ -108,7 +109,8 @@ impl AppFuture {
     /// The operation of a request that has skipped the router. Other responses have theirs among
     /// their extensions.
     pub(crate) fn operation(&self) -> Option<&'static Operation> {
-        if let Self::Straight(response) = self { response.operation() } else { None }
+        let Self::Straight(response) = self else { return None };
+        Some(response.context()?.operation())
     }
 }
 

@@ -4,9 +4,11 @@ use super::Boxed;
 use super::connection::Connection;
 use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
+use super::peer::Peer;
 use super::reply::{Reply, Unreported};
-use crate::server::budget::{Budget, Peer};
 use axum::body::Body;
+use counterpart_core::guards::budget::Budget;
+use counterpart_core::guards::writes;
 use http::{Request, Response};
 use std::net::SocketAddr;
 use std::pin::pin;
@@ -68,7 +70,7 @@ pub(super) async fn accept_until<R, F>(
     let server = Arc::new(Shared {
         limits,
         header_limit,
-        budget: Arc::new(Budget::new(limits.buffered_bytes)),
+        budget: Budget::new(limits.buffered_bytes),
         respond: Box::new(move |request: Request<Body>, peer: Peer| -> Boxed<Reply> {
             let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
             Box::pin(respond(request, peer))
@@ -104,7 +106,10 @@ pub(super) async fn accept_until<R, F>(
     drop(listener);
     phase.send_replace(Phase::Closing);
     if timeout(limits.shutdown_timeout, phase.closed()).await.is_err() {
-        tracing::warn!("shutdown timeout reached; closing connections");
+        tracing::warn!(
+            cut_writes = writes::unfinished(),
+            "shutdown timeout reached; closing connections"
+        );
         phase.send_replace(Phase::Stopped);
         let _ = timeout(CANCELLATION, phase.closed()).await;
     }

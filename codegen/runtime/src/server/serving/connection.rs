@@ -3,6 +3,7 @@
 use super::Boxed;
 use super::acceptor::{Permit, Phase, Shared, Shutdown};
 use super::head::{self, HeaderLimit};
+use super::peer::Peer;
 use super::ping;
 use super::refusal::{self, Refused};
 use super::reply::Reply;
@@ -11,12 +12,13 @@ use super::socket::{Socket, SocketState};
 use super::unsent::{StreamExecutor, UnsentFrames};
 use super::watchdog::{self, Ending};
 use super::work::{Summary, Work};
-use crate::server::budget::{ALLOWANCE, ConnectionUsage, Peer, Reservation};
+use crate::message::method::is_safe;
+use crate::server::content::receive::is_small;
 use crate::server::request_id::RequestId;
 use crate::server::{ServiceError, request_id};
 use axum::body::Body;
+use counterpart_core::guards::budget::{ConnectionUsage, Reservation};
 use http::{Method, Request, Uri};
-use http_body::Body as _;
 use hyper::body::Incoming;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
@@ -33,8 +35,9 @@ use tokio::sync::oneshot;
 
 /// Concurrent requests on a connection with HTTP/2.
 const MAX_STREAMS: u32 = 200;
-/// Handlers outlive streams that the caller resets, so the limit of streams alone would not limit
-/// them.
+/// Writes outlive streams that the caller resets, so the limit of streams alone would not limit
+/// them. Those in an operation's backlog don't count, or one stuck operation would block all others
+/// behind a proxy.
 const MAX_REQUESTS: usize = 2 * MAX_STREAMS as usize;
 /// Streams that a caller may reset before the server has accepted them. Beyond that, h2 suspects a
 /// rapid reset attack, and closes the connection with all of its other requests. A busy server
@@ -47,6 +50,8 @@ const WINDOW: u32 = 1 << 20;
 const STREAM_BUFFER: usize = 64 << 10;
 /// An estimate of the memory for the task and the state of a stream.
 const STREAM_BYTES: usize = 4 << 10;
+/// The name of the memory budget in the log.
+const MEMORY: &str = "buffered_bytes";
 
 pub(super) struct Connection {
     pub(super) server: Arc<Shared>,
@@ -58,6 +63,8 @@ pub(super) struct Connection {
     peer: SocketAddr,
     started_requests: AtomicUsize,
     ended_requests: AtomicUsize,
+    /// The open requests that are in an operation's backlog.
+    backlogged_requests: AtomicUsize,
 }
 
 impl Connection {
@@ -68,7 +75,7 @@ impl Connection {
         shutdown: Shutdown,
     ) -> Arc<Self> {
         Arc::new(Self {
-            usage: Arc::new(ConnectionUsage::new(server.budget.clone())),
+            usage: ConnectionUsage::new(server.budget.clone()),
             server,
             shutdown,
             socket: Arc::default(),
@@ -77,6 +84,7 @@ impl Connection {
             permit,
             started_requests: AtomicUsize::new(0),
             ended_requests: AtomicUsize::new(0),
+            backlogged_requests: AtomicUsize::new(0),
         })
     }
 
@@ -169,12 +177,14 @@ impl Connection {
             head::restore_header_fields(&mut request);
             has_room = summary
                 .head
-                .insert(Reservation::empty(self.usage.clone()))
+                .insert(Reservation::for_connection(self.usage.clone()))
                 .resize(STREAM_BYTES + head.bytes);
         }
 
         // The application writes the refusal, so that it has the form of the contract.
-        if !has_room || self.is_overloaded(request.method()) {
+        let exceeded = if has_room { self.exceeded_limit(request.method()) } else { Some(MEMORY) };
+        if let Some(limit) = exceeded {
+            tracing::warn!(limit, "refused a request: a limit of the server is reached");
             refusal::mark_overloaded(&mut request);
         } else if head.is_too_large {
             request.extensions_mut().insert(Refused(ServiceError::HeadersTooLarge));
@@ -182,28 +192,37 @@ impl Connection {
 
         // With one request at a time, a small body is always within the allowance of its
         // connection.
-        let is_small =
-            || request.body().size_hint().upper().is_some_and(|length| length <= ALLOWANCE as u64);
-        if summary.has_body && (summary.is_multiplexed() || !is_small()) {
-            request.extensions_mut().insert(Arc::new(Reservation::empty(self.usage.clone())));
+        if summary.has_body && (summary.is_multiplexed() || !is_small(request.body())) {
+            request
+                .extensions_mut()
+                .insert(Arc::new(Reservation::for_connection(self.usage.clone())));
         }
 
         Work::new(Box::pin(respond(request, self.peer())), open, summary)
     }
 
-    fn peer(&self) -> Peer {
-        Peer { address: self.peer, usage: self.usage.clone() }
+    fn peer(self: &Arc<Self>) -> Peer {
+        Peer { address: self.peer, usage: self.usage.clone(), connection: Arc::downgrade(self) }
     }
 
-    fn is_overloaded(&self, method: &Method) -> bool {
-        self.permit.is_overload
-            || self.open_requests() > MAX_REQUESTS
-            || (self.server.budget.is_reserve_spent()
-                && !matches!(*method, Method::GET | Method::HEAD))
+    /// Names the limit that rules out a new request, if any.
+    fn exceeded_limit(&self, method: &Method) -> Option<&'static str> {
+        let backlogged = self.backlogged_requests.load(Relaxed);
+        if self.permit.is_overload {
+            Some("connections")
+        } else if self.open_requests() > MAX_REQUESTS + backlogged && !is_safe(method) {
+            Some("running requests per HTTP/2 connection")
+        } else if self.server.budget.is_reserve_spent()
+            && !matches!(*method, Method::GET | Method::HEAD)
+        {
+            Some(MEMORY)
+        } else {
+            None
+        }
     }
 
     /// Asks the application how it refuses a `GET` during overload.
-    pub(super) fn refuse(&self, target: Uri, id: RequestId) -> Boxed<Reply> {
+    pub(super) fn refuse(self: &Arc<Self>, target: Uri, id: RequestId) -> Boxed<Reply> {
         let mut request = Request::new(Body::empty());
         *request.uri_mut() = target;
         request.headers_mut().insert(request_id::NAME, id.to_header());
@@ -229,26 +248,39 @@ impl Connection {
 }
 
 /// Keeps a connection from counting as idle, and a shutdown from completing.
-pub(super) struct OpenRequest(Arc<Connection>);
+pub(super) struct OpenRequest {
+    connection: Arc<Connection>,
+    is_backlogged: bool,
+}
 
 impl OpenRequest {
     fn new(connection: Arc<Connection>) -> Self {
         connection.started_requests.fetch_add(1, Relaxed);
-        Self(connection)
+        Self { connection, is_backlogged: false }
+    }
+
+    /// Stops counting the request toward [`MAX_REQUESTS`].
+    pub(super) fn mark_backlogged(&mut self) {
+        if !std::mem::replace(&mut self.is_backlogged, true) {
+            self.backlogged_requests.fetch_add(1, Relaxed);
+        }
     }
 }
 
 impl Deref for OpenRequest {
-    type Target = Connection;
+    type Target = Arc<Connection>;
 
-    fn deref(&self) -> &Connection {
-        &self.0
+    fn deref(&self) -> &Arc<Connection> {
+        &self.connection
     }
 }
 
 impl Drop for OpenRequest {
     fn drop(&mut self) {
-        self.0.ended_requests.fetch_add(1, Release);
+        self.ended_requests.fetch_add(1, Release);
+        if self.is_backlogged {
+            self.backlogged_requests.fetch_sub(1, Relaxed);
+        }
     }
 }
 

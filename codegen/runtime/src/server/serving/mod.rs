@@ -18,11 +18,12 @@
 //! 1. `acceptor.rs` takes a permit, accepts a connection, and runs the shutdown.
 //! 2. `connection.rs` lets hyper read requests from `socket.rs`. For each, it checks the header
 //!    section (`head.rs`), and marks a request beyond the limits, which gets a `refusal.rs`.
-//! 3. `site.rs` calls the application, and adds the pages of `metrics.rs` and `viewer.rs`.
-//! 4. `work.rs` awaits the response, even if the caller of a change has left. It then writes the
-//!    line of the log (`reply.rs`, `log.rs`).
+//! 3. `site.rs` calls the application with the request's `peer.rs`, and adds the pages of
+//!    `metrics.rs` and `viewer.rs`.
+//! 4. `work.rs` awaits the response, even if the caller of a change has left (`departure.rs`). It
+//!    then writes the line of the log (`reply.rs`, `log.rs`).
 //! 5. `response_body.rs` hands the body to hyper. `unsent.rs` follows its frames until they are
-//!    written, and counts them against the memory of `../budget.rs`.
+//!    written, and counts them against the memory budget.
 //!
 //! Only `site.rs` and `refusal.rs` call a service. `limits.rs` has the settings, and
 //! `open_files.rs` and `signals.rs` talk to the operating system. `rerun.rs` only saves CPU time.
@@ -89,12 +90,14 @@
 
 mod acceptor;
 mod connection;
+pub(super) mod departure;
 mod head;
 mod kernel_queue;
 mod limits;
 mod log;
 mod metrics;
 mod open_files;
+mod peer;
 mod ping;
 mod refusal;
 mod reply;
@@ -112,6 +115,7 @@ pub use acceptor::{Overloaded, serve_connections};
 pub use limits::ConnectionLimits;
 pub use log::{LoggedResponse, log_response};
 pub use metrics::RequestMetrics;
+pub(super) use peer::Peer;
 pub use viewer::{DocsPage, ViewerFile};
 
 use self::acceptor::accept_until;
@@ -120,6 +124,7 @@ use self::signals::Signals;
 use self::site::{Docs, Health, Site};
 use super::Service;
 use super::routing::shortcut::{App, Servable};
+use counterpart_core::guards::writes;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::{fmt, io};
@@ -144,7 +149,7 @@ const METRICS_CONNECTIONS: usize = 64;
 /// - It closes slow or idle connections and limits buffering, as configured by
 ///   [`ConnectionLimits`].
 /// - If the client disconnects, handlers for safe methods such as `GET` are dropped. All other
-///   handlers run to completion.
+///   handlers [run to completion](Service#when-a-caller-leaves).
 /// - Each request is logged at `INFO` level with its ID, operation, status and duration.
 /// - On shutdown, event streams for safe methods are aborted immediately. Other requests have
 ///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout) to finish, unless a second signal
@@ -318,6 +323,13 @@ impl Serve {
             tasks.spawn(server);
         }
 
+        if self.site.contract.as_ref().is_some_and(|own| own.options().buffered_bytes.is_some()) {
+            tracing::warn!(
+                "`Options::buffered_bytes` has no effect under `serve`; set \
+                 `ConnectionLimits::buffered_bytes` instead"
+            );
+        }
+
         self.site.prefer_declared_health();
         let site = Arc::new(self.site);
         let limits = open_files::fit(self.limits);
@@ -335,9 +347,11 @@ impl Serve {
             signals.next().await;
         };
         tokio::select! {
-            () = serve_site(self.listener, site, limits, first_signal) => {}
-            () = second_signal => tracing::warn!("second signal; closing connections"),
+                    () = serve_site(self.listener, site, limits, first_signal) => {}
+                    () = second_signal => {
+         tracing::warn!(cut_writes = writes::unfinished(), "second signal; closing connections");
         }
+                }
         Ok(())
     }
 }

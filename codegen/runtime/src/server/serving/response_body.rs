@@ -10,15 +10,15 @@ use super::unsent::{Chunk, Progress, UnsentFrame};
 use super::work::Summary;
 use crate::message::media::essence;
 use crate::message::method::is_safe;
-use crate::server::budget::{ALLOWANCE, Reservation};
 use crate::server::handling::failure::log_panic;
 use axum::body::Body;
 use bytes::Bytes;
+use counterpart_core::guards::budget::{ALLOWANCE, Reservation};
+use counterpart_core::guards::panics;
 use http::Response;
 use http::header::CONTENT_TYPE;
 use http_body::{Body as _, Frame, SizeHint};
 use std::io;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -93,7 +93,7 @@ impl ResponseBody {
             return Poll::Ready(Some(Err(error)));
         }
 
-        match catch_unwind(AssertUnwindSafe(|| Pin::new(&mut self.body).poll_frame(context))) {
+        match panics::catch(|| Pin::new(&mut self.body).poll_frame(context)) {
             Ok(Poll::Ready(Some(Err(error)))) if self.length > 0 => {
                 self.failure = Some(self.after_flush(io::Error::other(error.to_string())));
                 context.waker().wake_by_ref();
@@ -102,8 +102,8 @@ impl ResponseBody {
             // hyper would copy the code of a reset among the causes, and `NO_ERROR` means that a
             // response is complete.
             Ok(polled) => polled.map_err(|error| io::Error::other(error.to_string())),
-            Err(payload) => {
-                log_panic(&*payload);
+            Err(panic) => {
+                log_panic(&panic);
                 Poll::Ready(Some(Err(io::Error::other("the response body has panicked"))))
             }
         }

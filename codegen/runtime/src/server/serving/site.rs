@@ -1,10 +1,10 @@
 //! The application with the optional pages around it.
 
 use super::metrics::RequestMetrics;
+use super::peer::Peer;
 use super::refusal::refuse;
 use super::reply::{Reply, Report};
 use super::viewer::{DocsPage, uncached};
-use crate::server::budget::Peer;
 use crate::server::routing::shortcut::{App, AppFuture};
 use crate::server::{Operation, Service};
 use axum::body::Body;

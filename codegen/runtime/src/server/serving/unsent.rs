@@ -5,8 +5,8 @@
 //! [`Chunk`]s that it hands out do both.
 
 use super::watchdog::StallTimer;
-use crate::server::budget::Reservation;
 use bytes::{Buf, Bytes};
+use counterpart_core::guards::budget::Reservation;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};

@@ -3,13 +3,14 @@
 use super::Boxed;
 use super::acceptor::Phase;
 use super::connection::OpenRequest;
+use super::departure;
 use super::log::loggable_method;
 use super::reply::Reply;
 use super::response_body::ResponseBody;
 use crate::message::method::is_safe;
-use crate::server::budget::Reservation;
 use crate::server::request_id;
 use axum::body::Body;
+use counterpart_core::guards::budget::Reservation;
 use http::header::CONNECTION;
 use http::{HeaderValue, Method, Request, Response, Uri, Version};
 use http_body::Body as _;
@@ -134,7 +135,7 @@ impl Future for Work {
 
 impl Drop for Work {
     fn drop(&mut self) {
-        let Some(Running { reply, request }) = self.running.take() else { return };
+        let Some(Running { reply, mut request }) = self.running.take() else { return };
         let Ok(runtime) = Handle::try_current() else { return };
         let method = loggable_method(&self.summary.method);
         if is_safe(&self.summary.method) {
@@ -151,10 +152,12 @@ impl Drop for Work {
                 () = request.shutdown.reached(Phase::Stopped) => {
                     tracing::warn!("the shutdown has cancelled a request");
                 }
-                reply = reply => {
-                    if let Some(report) = &reply.report {
-                        report.write(&method, &reply.response);
+                reply = departure::finish(reply, &mut request) => match reply {
+                    Some(Reply { response, report: Some(report) }) => {
+                        report.write(&method, &response);
                     }
+                    Some(_) => {}
+                    None => tracing::info!("the handler has asked to be cancelled instead"),
                 }
             }
             drop((head, request));

@@ -128,7 +128,8 @@ fn too_much_is_refused() {
             &client,
             UploadBody::Image(Body::from_stream(pieces).with_media_type("image/png")),
         )
-        .await;
-        assert_eq!(refused.unwrap(), "the body exceeds 1000 bytes");
+        .await
+        .unwrap_err();
+        assert!(matches!(refused.problem(), Some(UploadError::TooLarge)), "{refused:?}");
     }));
 }

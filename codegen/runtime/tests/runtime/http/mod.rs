@@ -3,6 +3,7 @@
 #![allow(missing_docs, unreachable_pub, reason = "what a generator documents")]
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test that cannot go on fails")]
 
+mod abandoned;
 #[cfg(unix)]
 mod balancer;
 mod bank;
@@ -18,6 +19,7 @@ mod crowds;
 mod cut_responses;
 mod debug_output;
 mod decoded_responses;
+mod echo;
 mod encoded_paths;
 mod failure_advice;
 mod faulty_proxy;
@@ -60,6 +62,7 @@ mod styles;
 mod surface;
 mod tolerance;
 mod transport;
+mod traversal;
 mod types;
 mod unions;
 mod upstream_errors;

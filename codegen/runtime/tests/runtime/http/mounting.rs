@@ -207,13 +207,31 @@ fn a_direct_call_decodes_literals() {
 }
 
 #[test]
+fn a_stripped_prefix_does_not_run_another_operation() {
+    let cases = [("/admin/users/7", "500")];
+    let mounts = [
+        Router::new().nest("/admin", Router::new().route("/users/{id}", get_service(service()))),
+        Router::new().nest("/admin/", layered().into()),
+        Router::new().nest_service("/admin", service()),
+    ];
+    for mount in mounts {
+        check("alone", mount.clone(), "", &cases);
+        check("below a prefix", Router::new().nest("/api", mount.clone()), "/api", &cases);
+        check("below a parameter", Router::new().nest("/{tenant}", mount), "/acme", &cases);
+    }
+
+    // These prefixes aren't the document's.
+    let cases = [("/users/7", "user")];
+    check("parameter", Router::new().nest_service("/{tenant}", service()), "/admin", &cases);
+    check("other", Router::new().nest_service("/admin/v1", service()), "/admin/v1", &cases);
+}
+
+#[test]
 fn a_nested_route_can_match_the_original_uri() {
     let app = |service: Service| {
         let users = Router::new().route("/users/{id}", get_service(service));
         users.clone().nest("/admin", users)
     };
-    check("default", app(service()), "", &[("/admin/users/7", "user")]);
-
     let cases = [
         ("/admin/users/7", "admin_user"),
         ("/admin/users/export", "admin_user"),

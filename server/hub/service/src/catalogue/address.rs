@@ -1,5 +1,6 @@
 //! Addresses of providers, to which the hub sends requests.
 
+use counterpart_core::guards::dot_segments::DotSegment;
 use http::Uri;
 use http::uri::{Authority, PathAndQuery, Scheme};
 
@@ -64,7 +65,7 @@ impl Address {
     /// The URL of a path at the provider. Segments `..` are dropped, so that a caller cannot leave
     /// the base path.
     pub(crate) fn url(&self, path: &str, query: Option<&str>) -> Result<Uri, http::Error> {
-        let is_parent = |segment: &str| segment.to_ascii_lowercase().replace("%2e", ".") == "..";
+        let is_parent = |segment| DotSegment::of_url(segment) == Some(DotSegment::Parent);
         let segments: Vec<_> =
             path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
         let path = segments.join("/");

@@ -12,6 +12,7 @@ pub(super) const RELEASE_0_1_6: &str = "73bfd134";
 pub(super) const RELEASE_0_1_7: &str = "38fd8646";
 /// The releases up to 0.1.12 have the same charts.
 pub(super) const RELEASE_0_1_8: &str = "7e8d2eb9";
+pub(super) const RELEASE_0_2_0: &str = "29296e9e";
 
 pub(super) fn bundles(changes: &Value) -> Installation {
     let values = json!({
@@ -93,7 +94,7 @@ fn default_names_and_selectors_match_the_released_charts() {
     };
     for (name, current) in all_charts() {
         let expected = identities(&current);
-        for release in [RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8] {
+        for release in [RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, RELEASE_0_2_0] {
             let released = Installation { chart: released_chart(release, name), ..current.clone() };
             assert_eq!(identities(&released), expected);
         }

@@ -3,8 +3,8 @@
 //! The 0.1.6 charts list such a variable twice, and Helm's patches can't tell the entries apart.
 
 use super::composition::{
-    RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, all_charts, containers, override_all,
-    released_chart,
+    RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, RELEASE_0_2_0, all_charts, containers,
+    override_all, released_chart,
 };
 use super::kubernetes::Kubernetes;
 use counterpart_test_support::charts::helm::{Helm, Installation, copy_folder, items, text};
@@ -43,7 +43,7 @@ fn check_upgrades(old_helm: &str, new_helm: &str) {
             chart,
             current,
         };
-        for release in [RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8] {
+        for release in [RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, RELEASE_0_2_0] {
             keep_then_change_override(&mut history, release);
             override_every_variable(&mut history, release);
             add_override_before_upgrading(&mut history, release);

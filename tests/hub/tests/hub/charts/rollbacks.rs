@@ -1,8 +1,8 @@
 //! Installs, upgrades and rolls back all three charts against a real Kubernetes API server.
 
 use super::composition::{
-    RELEASE_0_1_6, RELEASE_0_1_8, all_charts, bundles, containers, override_all, parent_chart,
-    released_chart,
+    RELEASE_0_1_6, RELEASE_0_1_8, RELEASE_0_2_0, all_charts, bundles, containers, override_all,
+    parent_chart, released_chart,
 };
 use super::kubernetes::Kubernetes;
 use counterpart_test_support::charts::helm::{Helm, Installation, items};
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 fn the_charts_install_upgrade_and_roll_back() {
     let Some(cluster) = Kubernetes::start(&["counterpart", "kedge"]) else { return };
     for (name, current) in all_charts() {
-        for release in [RELEASE_0_1_6, RELEASE_0_1_8] {
+        for release in [RELEASE_0_1_6, RELEASE_0_1_8, RELEASE_0_2_0] {
             upgrade_from_release(&cluster, release, name, &current);
         }
     }

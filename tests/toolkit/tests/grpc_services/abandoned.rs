@@ -1,4 +1,4 @@
-//! Unary handlers whose caller disconnects, or whose deadline expires.
+//! Handlers whose caller disconnects, or whose deadline expires.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -7,16 +7,17 @@ use futures_util::FutureExt as _;
 use tokio::time::{Instant, sleep};
 
 use crate::generated::catalog::bank::{self, Client};
-use crate::generated::catalog::grpc::{self, Call, Code, Failure, StatusError};
+use crate::generated::catalog::grpc::{self, Call, Code, Failure, Receiver, Sender, StatusError};
 use crate::generated::catalog::types::catalog::Entry;
 use crate::logs::Logs;
 use crate::retries::entry;
 
 type Outcome = Result<Entry, Failure<StatusError>>;
+type Ending = Result<(), Failure<StatusError>>;
 
 /// The time between a handler's two steps.
 const PAUSE: Duration = Duration::from_secs(1);
-const CANCELLED: &str = "cancelled a handler whose caller has gone";
+const CANCELLED: &str = "cancelled a handler five minutes after its caller had gone";
 
 /// Every handler debits, waits, and credits.
 #[derive(Clone, Default)]
@@ -40,7 +41,7 @@ impl bank::Handlers for Bank {
         self.0.lock().unwrap().push("debit");
         sleep(PAUSE).await;
         match entry.text.as_str() {
-            "hang" => sleep(60 * PAUSE).await,
+            "hang" => sleep(600 * PAUSE).await,
             "late long poll" => {
                 call.cancel_when_abandoned();
                 sleep(PAUSE).await;
@@ -59,6 +60,25 @@ impl bank::Handlers for Bank {
 
     async fn find(&self, call: Call, entry: Entry) -> Outcome {
         self.transfer(call, entry).await
+    }
+
+    async fn settle(&self, call: Call, mut entries: Receiver<Entry>, _: Sender<Entry>) -> Ending {
+        let entry = entries.message().await?.unwrap_or_default();
+        if entry.text != "first wait" {
+            call.delay_headers();
+        }
+        if entry.text != "unread end" {
+            entries.message().await?;
+        }
+        if entry.text == "headers" {
+            call.send_headers();
+        }
+        self.transfer(call, entry).await.map(drop)
+    }
+
+    async fn audit(&self, call: Call, entry: Entry, _: Sender<Entry>) -> Ending {
+        call.delay_headers();
+        self.transfer(call, entry).await.map(drop)
     }
 }
 
@@ -86,39 +106,58 @@ async fn reads_and_long_polls_end_with_their_call() {
     let client = bank.client();
     leave(client.total(entry("")));
     leave(client.find(entry("")));
+    leave(client.audit(entry("")));
     leave(client.transfer(entry("long poll")));
     leave(client.transfer(entry("late long poll")));
 
     sleep(100 * PAUSE).await;
-    assert_eq!((bank.count("debit"), bank.count("credit"), logs.count(CANCELLED)), (4, 0, 0));
+    assert_eq!((bank.count("debit"), bank.count("credit"), logs.count(CANCELLED)), (5, 0, 0));
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_abandoned_write_has_twenty_seconds() {
+async fn an_abandoned_write_has_five_minutes() {
     let logs = Logs::capture();
     let bank = Bank::default();
     leave(bank.client().transfer(entry("hang")));
 
-    sleep(19 * PAUSE).await;
+    sleep(299 * PAUSE).await;
     assert_eq!(logs.count(CANCELLED), 0);
     sleep(2 * PAUSE).await;
     assert_eq!(logs.count(CANCELLED), 1);
-    sleep(100 * PAUSE).await;
+    sleep(1000 * PAUSE).await;
     assert_eq!(bank.count("credit"), 0);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_service_runs_a_thousand_abandoned_writes_at_once() {
+async fn a_response_stream_is_a_write_from_the_end_of_its_request_until_it_starts() {
+    for (text, credits) in [("", 2), ("first wait", 0), ("headers", 0), ("unread end", 0)] {
+        let bank = Bank::default();
+        let entries = || tokio_stream::once(entry(text));
+        let disconnecting = bank.client();
+        drop(tokio::time::timeout(PAUSE / 10, disconnecting.settle(entries())).await);
+        let expiring = bank.client().with_timeout(PAUSE / 10).settle(entries()).await;
+
+        sleep(2 * PAUSE).await;
+        assert_eq!((bank.count("debit"), bank.count("credit")), (2, credits), "{text}");
+        drop(expiring);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_full_backlog_only_refuses_new_calls_of_its_method() {
     let logs = Logs::capture();
     let bank = Bank::default();
     let client = bank.client();
-    for round in 1..=2 {
-        for _ in 0..1001 {
-            leave(client.transfer(entry("")));
-        }
-        sleep(2 * PAUSE).await;
-        assert_eq!((bank.count("credit"), logs.count(CANCELLED)), (1000 * round, round));
+    for _ in 0..1000 {
+        leave(client.transfer(entry("")));
     }
+    assert_eq!(client.transfer(entry("")).await.unwrap_err().code(), Code::Unavailable);
+    assert_eq!((bank.count("debit"), logs.count("limit=1000")), (1000, 1));
+    client.settle(tokio_stream::once(entry(""))).await.unwrap();
+
+    sleep(PAUSE).await;
+    client.transfer(entry("")).await.unwrap();
+    assert_eq!((bank.count("credit"), logs.count(CANCELLED)), (1002, 0));
 }
 
 #[tokio::test(start_paused = true)]

@@ -46,7 +46,8 @@ async fn a_slow_handler_makes_the_caller_wait() {
     let (mut client, mut connection) = h2::client::handshake(socket).await.unwrap();
     let mut ping = connection.ping_pong().unwrap();
     tokio::spawn(connection);
-    let request = http::Request::post("http://shop/shop.v1.Shop/Stock").body(()).unwrap();
+    let request = http::Request::post("http://shop/shop.v1.Shop/Stock");
+    let request = request.header("content-type", "application/grpc").body(()).unwrap();
     let (response, mut requests) = client.send_request(request, false).unwrap();
     requests.send_data(Bytes::from_static(b"\0\0\0\0\x06\x0a\x04wait"), false).unwrap();
     eventually("the handler stops reading", async || shop.messages() == 1).await;

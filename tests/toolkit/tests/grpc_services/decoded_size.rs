@@ -65,7 +65,8 @@ fn large_when_decoded() -> Vec<(Load, usize)> {
 async fn refusal(encoded: &[u8]) -> Option<Status> {
     let length = u32::try_from(encoded.len()).ok()?.to_be_bytes();
     let body = axum::body::Body::from([&[0], length.as_slice(), encoded].concat());
-    let request = http::Request::post("/sizes.Mirror/Echo").body(body).ok()?;
+    let request = http::Request::post("/sizes.Mirror/Echo");
+    let request = request.header("content-type", "application/grpc").body(body).ok()?;
     let Ok(response) = mirror::service(Mirror).call(request).await;
     Status::from_header_map(response.headers())
 }

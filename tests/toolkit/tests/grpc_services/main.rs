@@ -21,6 +21,7 @@ mod logs;
 #[cfg(feature = "full")]
 mod metrics;
 mod migration;
+mod receiving;
 mod relay;
 mod resending;
 mod restarts;

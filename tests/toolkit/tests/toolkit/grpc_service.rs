@@ -86,7 +86,7 @@ fn grpcurl_uses_a_new_service() {
     stops_despite_an_open_stream(&client, &mut server);
 
     let log = std::io::read_to_string(server.stdout.take().unwrap()).unwrap();
-    assert!(log.contains("calls are still running"), "{log}");
+    assert!(log.contains("calls are still running") && log.contains("cut_writes"), "{log}");
     assert_eq!(log.matches("\"OrderNotFound\"").count(), 1, "{log}");
     for status in ["OK", "NOT_FOUND", "INVALID_ARGUMENT"] {
         assert_eq!(logged_calls(&log, status), 1, "{log}");

@@ -23,6 +23,9 @@ const BUILT_IN: [&str; 3] = [
     "grpc.reflection.v1alpha.ServerReflection",
 ];
 
+/// The size limit for their messages. They need no credentials, and are outside the memory budget.
+const BUILT_IN_MESSAGE_SIZE: usize = 16 << 10;
+
 /// Shared handler state, such as a database connection pool. Each service gets a clone.
 ///
 /// The `handlers` module implements the `my_service_api` traits for this type.
@@ -48,9 +51,9 @@ impl Server {
         let (health, health_service) = tonic_health::server::health_reporter();
         report(&health, &names, ServingStatus::Serving).await;
         let routes = routes
-            .add_service(health_service)
-            .add_service(reflection(&names).build_v1()?)
-            .add_service(reflection(&names).build_v1alpha()?);
+            .add_service(health_service.max_decoding_message_size(BUILT_IN_MESSAGE_SIZE))
+            .add_service(reflection(&names).build_v1()?.max_decoding_message_size(BUILT_IN_MESSAGE_SIZE))
+            .add_service(reflection(&names).build_v1alpha()?.max_decoding_message_size(BUILT_IN_MESSAGE_SIZE));
         Ok(Self { routes, names, health, shutdown_delay: Duration::ZERO, metrics_listener: None })
     }
 
@@ -118,7 +121,10 @@ impl Server {
         };
         tokio::select! {
             result = serving => result?,
-            () = deadline => tracing::warn!("shutdown timed out while calls are still running"),
+            () = deadline => {
+                let cut_writes = grpc::unfinished_writes();
+                tracing::warn!(cut_writes, "shutdown timed out while calls are still running");
+            }
         }
         Ok(())
     }

@@ -15,7 +15,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     start_log()?;
     let address = listen_address()?;
     let delay = seconds("SHUTDOWN_DELAY_SECONDS", 0)?;
-    let grace = seconds("SHUTDOWN_SECONDS", 10)?;
+    let grace = seconds("SHUTDOWN_SECONDS", 20)?;
 
     let mut server = Server::new(App::default()).await?.with_shutdown_delay(delay);
     let stop = stop_signal()?;

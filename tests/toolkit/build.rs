@@ -11,6 +11,9 @@ fn main() {
     shared_types();
     borrowed_types();
     grpc_services();
+    if cfg!(feature = "full") {
+        safeguards();
+    }
 }
 
 /// The module of this name for a document in `constructs`.
@@ -109,6 +112,16 @@ fn grpc_services() {
     Build::new("grpc/catalog/catalog.proto").compile();
     Build::new("grpc/desk/desk.proto").name("office").compile();
     Build::new("grpc/sizes/sizes.proto").compile();
+}
+
+/// The same operations for each way of serving.
+fn safeguards() {
+    let directory = "tests/safeguards/contracts";
+    let server = |file| Build::new(format!("{directory}/{file}")).sides(Sides::Server);
+    server("openapi.yaml").name("safeguards").compile();
+
+    let protos = server("standard.proto").input(format!("{directory}/strict.proto"));
+    protos.include(directory).include("protos").name("safeguards-protos").compile();
 }
 
 fn paging() {

@@ -62,7 +62,7 @@ impl Caller {
     }
 }
 
-pub(crate) fn head(path: &str, media_type: &str, length: usize) -> String {
+fn head(path: &str, media_type: &str, length: usize) -> String {
     format!(
         "POST {path} HTTP/1.1\r\nhost: shop\r\ncontent-type: {media_type}\r\n\
          content-length: {length}\r\n\r\n"

@@ -350,14 +350,6 @@ async fn a_request_has_one_host_and_no_other_coding_than_chunks() {
     }
 }
 
-#[tokio::test(start_paused = true)]
-async fn connections_beyond_the_limit_get_503() {
-    let _hold = hold_clock();
-    let running = Running::new(Router::new(), |limits| limits.connections = 1).await;
-    let _first = running.send("").await;
-    assert!(running.get("/").await.starts_with("HTTP/1.1 503 "));
-}
-
 #[tokio::test]
 async fn limits_of_zero_get_a_warning() {
     let usual = logged(async { Running::new(Router::new(), |_| ()).await.stop().await }).await;

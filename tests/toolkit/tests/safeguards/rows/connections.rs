@@ -35,9 +35,8 @@ pub(crate) const LIMIT: Safeguard = Safeguard {
 
 async fn limit(trial: Trial) -> Verdict {
     let server = trial.start(Settings { connections: 1, ..Settings::default() }).await;
-    let _first = server.connect().await.start(&Call::new(Read("a")).plan(Plan::Wait)).await;
-    server.journal.until_waiting(1).await;
-
+    // The server accepts connections in the order in which they were opened.
+    let _first = TcpStream::connect(server.address).await.unwrap();
     server.call(&Call::new(Read("a"))).await.must_be(Code::Unavailable, "a second connection")
 }
 

@@ -131,14 +131,14 @@ impl Program {
                 grpc::wait_for_writes().await;
             }
             Host::RestServer => {
-                let routes = self.routes();
+                let services = self.routes();
                 let mut builder = grpc::rest::server(REST_BINDINGS)
                     .body_timeout(self.settings.body_timeout)
                     .trusted_origins([TRUSTED_ORIGIN]);
                 if self.target.way == Way::Connect {
                     builder = builder.accept_connect();
                 }
-                let router = Lifecycle::new(&routes).await.attach(builder).add_routes(routes);
+                let router = Lifecycle::new(&services).await.attach(builder).add_routes(services);
                 router.serve_with_incoming_shutdown(grpc::incoming(listener), stop).await.unwrap();
                 grpc::wait_for_writes().await;
             }

@@ -214,15 +214,18 @@ async fn deep_nesting_is_an_error_of_the_caller() {
 }
 
 #[tokio::test]
-async fn an_upload_from_another_site_keeps_its_media_type() {
+async fn an_upload_from_another_site_needs_a_preflight() {
     let bindings = counterpart_grpc::rest_bindings! {
         FILE_DESCRIPTOR_SET;
         "POST" "/upload" => "/library.v1.Library/WriteFile" body "content",
     };
-    let upload = Request::post("/upload").header("content-type", "text/plain");
-    let upload = upload.header("cookie", "a=b").header("sec-fetch-site", "cross-site");
     let mut server = RestLayer::new(bindings).layer(library::service(Library));
-    assert_eq!(server.call(upload.body(text("notes")).unwrap()).await.unwrap().status(), 200);
+    for (media_type, status) in [("image/png", 200), ("text/plain", 403)] {
+        let upload = Request::post("/upload").header("content-type", media_type);
+        let upload = upload.header("cookie", "a=b").header("sec-fetch-site", "cross-site");
+        let response = server.call(upload.body(text("notes")).unwrap()).await.unwrap();
+        assert_eq!(response.status(), status, "{media_type}");
+    }
 }
 
 #[tokio::test]

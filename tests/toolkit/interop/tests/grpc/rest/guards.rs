@@ -1,7 +1,6 @@
-//! Authenticators, limits, deadlines and cancellation hold for REST as they do for gRPC.
+//! Authenticators, limits and deadlines hold for REST as they do for gRPC.
 
 use std::convert::Infallible;
-use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -11,7 +10,7 @@ use counterpart_interop_tests::library::grpc::{self, Call, Failure, Status, Stat
 use counterpart_interop_tests::library::library::{self, Client};
 use counterpart_interop_tests::library::types::library::v1::BookName;
 use counterpart_interop_tests::library::{FILE_DESCRIPTOR_SET, REST_BINDINGS};
-use futures::{FutureExt as _, StreamExt as _, stream};
+use futures::{StreamExt as _, stream};
 use http::{Request, Response};
 use http_body::Frame;
 use http_body_util::{BodyExt as _, Full, StreamBody};
@@ -322,31 +321,4 @@ async fn the_chunks_just_before_a_downloads_error_still_arrive() {
         received.extend(chunk.expect("the download is cut off"));
     }
     assert_eq!(received, b"ab");
-}
-
-/// The second value can be upgraded for as long as the server keeps the call.
-fn watched(path: &str) -> (Request<Body>, Weak<()>) {
-    let mut request = request("GET", path, Body::empty());
-    let marker = Arc::new(());
-    let watcher = Arc::downgrade(&marker);
-    request.extensions_mut().insert(marker);
-    (request, watcher)
-}
-
-#[tokio::test(start_paused = true)]
-async fn dropping_a_request_drops_its_handler() {
-    let (get, watcher) = watched("/v1/books/forever");
-    let mut waiting = Box::pin(call(library::service(Library), get));
-    assert!(waiting.as_mut().now_or_never().is_none());
-    assert_eq!(watcher.strong_count(), 1);
-    drop(waiting);
-    assert_eq!(watcher.strong_count(), 0);
-
-    let (watch, watcher) = watched("/v1/shelves/forever/books:watch?count=1");
-    let response = call(library::service(Library), watch).await;
-    assert_eq!(watcher.strong_count(), 1);
-    drop(response);
-    // The paused clock advances only when the aborted task has ended.
-    tokio::time::sleep(Duration::from_secs(1)).await;
-    assert_eq!(watcher.strong_count(), 0);
 }

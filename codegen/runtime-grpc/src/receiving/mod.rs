@@ -61,12 +61,12 @@ pub(crate) struct MessageReader<Q> {
 }
 
 impl<Q: Message + Default> MessageReader<Q> {
-    /// Takes the body out of a request.
+    /// Takes the body out of a request. The box keeps each future of the call from copying this.
     pub(crate) fn new(
         request: &mut Request<Body>,
         count: Count,
         settings: Arc<MessageSettings>,
-    ) -> Self {
+    ) -> Box<Self> {
         let pause = Some(settings.body_timeout.unwrap_or(DEFAULT_BODY_TIMEOUT));
         let explain: fn(Status) -> Status = match count {
             Count::One => std::convert::identity,
@@ -87,7 +87,7 @@ impl<Q: Message + Default> MessageReader<Q> {
         let is_named = |encoding: &CompressionEncoding| {
             request.headers().get("grpc-encoding").is_some_and(|name| *name == encoding.to_string())
         };
-        Self {
+        Box::new(Self {
             encoding: settings.accepted_encodings.iter().copied().find(is_named),
             path: request.uri().path_and_query().cloned(),
             body: RequestBody::new(std::mem::take(request.body_mut()), &settings, pause, explain),
@@ -97,7 +97,7 @@ impl<Q: Message + Default> MessageReader<Q> {
             bound: Reservation::for_request(Arc::clone(&settings.bounds)),
             last_size: 0,
             settings,
-        }
+        })
     }
 }
 

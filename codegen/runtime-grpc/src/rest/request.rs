@@ -1,20 +1,21 @@
 //! Turns an HTTP request into a gRPC request.
 
 use std::future::poll_fn;
+use std::pin::{Pin, pin};
 use std::sync::{Arc, OnceLock};
+use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
 use bytes::Bytes;
 use http_body::Frame;
-use http_body_util::StreamBody;
+use pin_project_lite::pin_project;
 use tokio::time::Instant;
 use tonic::body::Body;
-use tonic::codegen::Body as _;
+use tonic::codegen::Body as HttpBody;
 use tonic::codegen::http::request::Parts;
 use tonic::codegen::http::{
     HeaderMap, HeaderName, HeaderValue, Method, Request, Uri, Version, header,
 };
-use tonic::codegen::tokio_stream::{self, StreamExt as _};
 use tonic::{Code, Status};
 
 use super::message::Source;
@@ -130,8 +131,32 @@ pub(super) fn rewrite_head(parts: &mut Parts, route: &Route, corrupt_code: Code)
 pub(super) fn lazy_body(
     reading: impl Future<Output = Result<Bytes, Status>> + Send + 'static,
 ) -> Body {
-    let frames = tokio_stream::once(reading).then(std::convert::identity);
-    Body::new(StreamBody::new(frames.map(|frames| frames.map(Frame::data))))
+    Body::new(LazyBody { reading: Some(reading) })
+}
+
+pin_project! {
+    /// A body with one chunk. Stream adapters would have room for its future twice, and copy it
+    /// several times.
+    struct LazyBody<F> {
+        #[pin]
+        reading: Option<F>,
+    }
+}
+
+impl<F: Future<Output = Result<Bytes, Status>>> HttpBody for LazyBody<F> {
+    type Data = Bytes;
+    type Error = Status;
+
+    fn poll_frame(
+        self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, Status>>> {
+        let mut reading = self.project().reading;
+        let Some(future) = reading.as_mut().as_pin_mut() else { return Poll::Ready(None) };
+        let chunk = ready!(future.poll(context));
+        reading.set(None);
+        Poll::Ready(Some(chunk.map(Frame::data)))
+    }
 }
 
 /// Reads a whole body. Its charge ends here, so convert it without waiting. The service then
@@ -157,7 +182,7 @@ pub(super) async fn read_body(
         }
         Ok(bytes)
     };
-    tokio::time::timeout(timeout, collecting).await.map_err(|_| too_slow())?
+    tokio::time::timeout(timeout, pin!(collecting)).await.map_err(|_| too_slow())?
 }
 
 /// Replaces a body's own error. tonic would take `CANCELLED` for the regular end of a stream.

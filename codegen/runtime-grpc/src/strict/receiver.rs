@@ -23,7 +23,7 @@ pub struct Inbound<Q> {
 impl<Q> Inbound<Q> {
     /// Fails if the request breaks gRPC's framing or a size limit, which has no contract's error.
     pub(super) async fn read(
-        mut reader: MessageReader<Q>,
+        mut reader: Box<MessageReader<Q>>,
         check: Check<Q>,
     ) -> Result<Self, Status> {
         let encoded = reader.only_message().await;
@@ -48,7 +48,7 @@ impl<Q> From<Result<Q, prost::DecodeError>> for Inbound<Q> {
 /// A request stream that has no call yet.
 #[derive(Debug)]
 pub struct InboundStream<Q> {
-    pub(super) reader: MessageReader<Q>,
+    pub(super) reader: Box<MessageReader<Q>>,
     pub(super) check: Check<Q>,
 }
 
@@ -56,7 +56,7 @@ pub struct InboundStream<Q> {
 #[derive(Debug)]
 pub struct Receiver<Q> {
     /// It's dropped when the stream ends or breaks.
-    reader: Option<MessageReader<Q>>,
+    reader: Option<Box<MessageReader<Q>>>,
     is_broken: bool,
     check: Check<Q>,
     call: Call,
@@ -79,7 +79,7 @@ impl<Q> Receiver<Q> {
                 Err(status) => status,
             },
             Ok(None) => {
-                self.call.hold(self.reader.take().map(MessageReader::into_charge));
+                self.call.hold(self.reader.take().map(|reader| reader.into_charge()));
                 return Ok(None);
             }
             Err(status) => status,

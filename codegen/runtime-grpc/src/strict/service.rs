@@ -147,7 +147,7 @@ impl Exchange {
     fn respond<Q, R, S, F>(
         mut self,
         requests: Count,
-        serve: impl FnOnce(Request<()>, MessageReader<Q>) -> F + Send + 'static,
+        serve: impl FnOnce(Request<()>, Box<MessageReader<Q>>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
         Q: Message + Default + 'static,

@@ -7,7 +7,6 @@ use super::policies::policy::{Canonical, GateId};
 use super::request_id::RequestId;
 use super::routing::captures::Captures;
 use super::routing::router::SkippedRouter;
-use super::routing::traversal;
 use super::surface::Operation;
 use crate::json::decoding::meter::Room;
 use crate::json::{Mode, Tape, Value};
@@ -177,7 +176,7 @@ impl Context {
             headers: &self.parts.headers,
         };
         let mut fields = Fields::read_with(&self.plan.layout, &sources);
-        traversal::refuse(&mut fields);
+        self.plan.traversal_check.apply(self.parts.uri.path(), &mut fields);
         fields
     }
 

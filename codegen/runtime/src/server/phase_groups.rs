@@ -5,6 +5,7 @@
 
 use super::access::security::{Access, access};
 use super::handling::error_mapping::ErrorMappings;
+use super::routing::traversal::TraversalCheck;
 use super::surface::{Fault, Operation, Surface};
 use crate::message::Format;
 use crate::message::fields::Layout;
@@ -61,6 +62,7 @@ pub(super) struct Plan {
     pub(super) access: Access,
     pub(super) layout: Layout,
     pub(super) is_pass_through: bool,
+    pub(super) traversal_check: TraversalCheck,
     /// True if responses depend on `Accept`.
     pub(super) is_negotiated: bool,
     /// Groups of phases, in order: a single phase, or all adjacent ones that check the content.
@@ -112,6 +114,7 @@ impl Plan {
                     access,
                     layout,
                     is_pass_through,
+                    traversal_check: TraversalCheck::new(operation.request.fields),
                     is_negotiated: super::content::accept::is_negotiated(operation),
                     groups,
                     last: content,

@@ -166,7 +166,7 @@ impl Exchange {
     fn respond<Q: Wire, R: Wire, S, F>(
         self,
         shape: Shape,
-        serve: impl FnOnce(Call, MessageReader<Q>) -> F + Send + 'static,
+        serve: impl FnOnce(Call, Box<MessageReader<Q>>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
         S: Stream<Item = Result<R, Status>> + Send + 'static,
@@ -212,7 +212,7 @@ impl Exchange {
 /// Reads the message of a method without a request stream.
 async fn only_message<Q>(
     call: &Call,
-    mut reader: MessageReader<Q>,
+    mut reader: Box<MessageReader<Q>>,
     check: Check<Q>,
 ) -> Result<Q, Status> {
     let encoded = reader.only_message().await?;

@@ -45,7 +45,7 @@ impl std::error::Error for Interrupted {}
 #[derive(Debug)]
 pub struct Receiver<Q> {
     /// It's dropped when the stream ends or fails.
-    reader: Option<MessageReader<Q>>,
+    reader: Option<Box<MessageReader<Q>>>,
     check: Check<Q>,
     call: Call,
     interrupted: Option<Interrupted>,
@@ -55,7 +55,7 @@ pub struct Receiver<Q> {
 }
 
 impl<Q> Receiver<Q> {
-    pub(super) fn new(reader: MessageReader<Q>, check: Check<Q>, call: Call) -> Self {
+    pub(super) fn new(reader: Box<MessageReader<Q>>, check: Check<Q>, call: Call) -> Self {
         Self {
             reader: Some(reader),
             check,

@@ -5,7 +5,8 @@
 //! useful while the budget is short:
 //!
 //! - A caller may always hold its [`ALLOWANCE`], so callers that stall do not starve small
-//!   requests. It's per connection if the server sees connections, and otherwise per request.
+//!   requests. It's per connection if the server sees connections. Otherwise it's per request, and
+//!   since nothing limits their number, their allowances have a common limit.
 //! - A message has room if the others leave any, so one that is larger than the whole budget still
 //!   passes. The message that has grown last can always grow further, so of several large ones, at
 //!   least one passes.
@@ -19,6 +20,9 @@ use std::sync::{Arc, LazyLock};
 /// The bytes that a caller may hold even if the budget is spent.
 pub const ALLOWANCE: usize = 64 << 10;
 
+/// The bytes that all requests together may hold as allowances, beyond a budget that's spent.
+const ALL_ALLOWANCES: usize = 1024 * ALLOWANCE;
+
 /// The size of a budget that the application hasn't set.
 pub const DEFAULT_LIMIT: usize = 512 << 20;
 
@@ -31,6 +35,8 @@ pub struct Budget {
     used: AtomicUsize,
     /// The part of `used` that found no room.
     overdraft: AtomicUsize,
+    /// The part of `used` that only found room within the allowance of a request.
+    allowances: AtomicUsize,
 }
 
 impl Budget {
@@ -42,6 +48,7 @@ impl Budget {
             reserve,
             used: AtomicUsize::new(0),
             overdraft: AtomicUsize::new(0),
+            allowances: AtomicUsize::new(0),
         })
     }
 
@@ -92,7 +99,11 @@ pub struct Reservation {
 #[derive(Debug)]
 enum Holder {
     Connection(Arc<ConnectionUsage>),
-    Request(Arc<Budget>),
+    /// `allowed` is this reservation's part of the budget's `allowances`.
+    Request {
+        budget: Arc<Budget>,
+        allowed: AtomicUsize,
+    },
 }
 
 impl Reservation {
@@ -105,17 +116,19 @@ impl Reservation {
     /// Creates an empty reservation with an allowance of its own.
     #[inline]
     pub fn for_request(budget: Arc<Budget>) -> Self {
-        Self { holder: Holder::Request(budget), bytes: AtomicUsize::new(0), overdraft: 0 }
+        let holder = Holder::Request { budget, allowed: AtomicUsize::new(0) };
+        Self { holder, bytes: AtomicUsize::new(0), overdraft: 0 }
     }
 
-    /// Counts the bytes even if there is no room.
+    /// Counts the bytes of a response, as an overdraft if there is no room.
     #[inline]
     pub fn take(usage: Arc<ConnectionUsage>, bytes: usize) -> Self {
         let overdraft = if usage.has_room(bytes) { 0 } else { bytes };
-        usage.held.fetch_add(bytes, Relaxed);
-        usage.budget.used.fetch_add(bytes, Relaxed);
         usage.budget.overdraft.fetch_add(overdraft, Relaxed);
-        Self { holder: Holder::Connection(usage), bytes: AtomicUsize::new(bytes), overdraft }
+        let reservation =
+            Self { holder: Holder::Connection(usage), bytes: AtomicUsize::new(0), overdraft };
+        reservation.add(bytes);
+        reservation
     }
 
     /// Returns false, and keeps the present size, if there is no room.
@@ -136,12 +149,23 @@ impl Reservation {
         self.grow(bytes, self.budget().regular.max(ALLOWANCE))
     }
 
+    /// Adds bytes that are already in memory, even if there is no room.
+    #[inline]
+    pub fn add(&self, bytes: usize) {
+        self.budget().used.fetch_add(bytes, Relaxed);
+        self.hold(bytes);
+    }
+
     /// Releases some of the bytes that this holds.
     #[inline]
     pub fn give_back(&self, bytes: usize) {
-        self.bytes.fetch_sub(bytes, Relaxed);
-        if let Holder::Connection(usage) = &self.holder {
-            usage.held.fetch_sub(bytes, Relaxed);
+        let left = self.bytes.fetch_sub(bytes, Relaxed) - bytes;
+        match &self.holder {
+            Holder::Connection(usage) => _ = usage.held.fetch_sub(bytes, Relaxed),
+            Holder::Request { budget, allowed } if allowed.load(Relaxed) > left => {
+                budget.allowances.fetch_sub(allowed.swap(left, Relaxed) - left, Relaxed);
+            }
+            Holder::Request { .. } => {}
         }
         self.budget().used.fetch_sub(bytes, Relaxed);
     }
@@ -151,36 +175,56 @@ impl Reservation {
         self.overdraft > 0
     }
 
-    /// Adds bytes if they are within the allowance, or if other messages hold less than `limit`.
+    /// Adds bytes if other messages hold less than `limit`, or else within the allowance.
     fn grow(&self, more: usize, limit: usize) -> bool {
         let own = self.bytes.load(Relaxed);
-        let held = match &self.holder {
-            Holder::Connection(usage) => usage.held.load(Relaxed),
-            Holder::Request(_) => own,
-        };
-        let is_small = held.saturating_add(more) <= ALLOWANCE;
-
         // Checking and adding are one step. Otherwise two threads could both take the last room,
         // and then refuse each other.
         let grown = self.budget().used.try_update(Relaxed, Relaxed, |used| {
-            used.checked_add(more).filter(|_| is_small || used.saturating_sub(own) < limit)
+            used.checked_add(more).filter(|_| used.saturating_sub(own) < limit)
         });
-        if grown.is_err() {
-            return false;
+        if grown.is_ok() {
+            self.hold(more);
+            return true;
         }
 
+        let is_allowed = self.take_allowance(more);
+        if is_allowed {
+            self.add(more);
+        }
+        is_allowed
+    }
+
+    fn take_allowance(&self, more: usize) -> bool {
+        let fits = |held: &AtomicUsize| held.load(Relaxed).saturating_add(more) <= ALLOWANCE;
+        match &self.holder {
+            Holder::Connection(usage) => fits(&usage.held),
+            Holder::Request { budget, allowed } => {
+                let is_allowed =
+                    fits(&self.bytes) && budget.allowances.load(Relaxed) < ALL_ALLOWANCES;
+                if is_allowed {
+                    budget.allowances.fetch_add(more, Relaxed);
+                    allowed.fetch_add(more, Relaxed);
+                }
+                is_allowed
+            }
+        }
+    }
+
+    /// Records bytes that the budget has already counted.
+    #[inline]
+    fn hold(&self, more: usize) {
         if let Holder::Connection(usage) = &self.holder {
             usage.held.fetch_add(more, Relaxed);
         }
         self.bytes.fetch_add(more, Relaxed);
-        true
     }
 
     #[inline]
     fn budget(&self) -> &Budget {
         match &self.holder {
             Holder::Connection(usage) => &usage.budget,
-            Holder::Request(budget) => budget,
+            Holder::Request { budget, .. } => budget,
         }
     }
 }
@@ -196,6 +240,21 @@ impl Drop for Reservation {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn small_requests_cannot_exceed_a_spent_budget_without_end() {
+        let budget = Budget::new(1 << 20);
+        let reserve =
+            |bytes| Some(Reservation::for_request(budget.clone())).filter(|own| own.grant(bytes));
+        let _large = reserve(2 << 20).unwrap();
+        let small: Vec<_> = (0..2000).map_while(|_| reserve(ALLOWANCE)).collect();
+        assert_eq!(small.len(), 1024);
+
+        small[0].give_back(1);
+        assert!(reserve(1).is_some());
+        drop(small);
+        assert_eq!(budget.allowances.load(Relaxed), 0);
+    }
 
     #[test]
     fn of_large_messages_that_grow_in_any_order_one_reaches_its_size() {

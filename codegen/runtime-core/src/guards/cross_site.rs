@@ -6,6 +6,7 @@
 
 use std::fmt;
 
+use crate::formats::ip_address::{is_ipv4, is_loopback};
 use crate::media_type::{essence, is_token};
 
 /// The text of a response to a forgeable request.
@@ -36,6 +37,21 @@ pub struct Forgeable<'r> {
     pub has_credentials: bool,
     /// The page's origin, for the log.
     pub origin: Option<&'r str>,
+}
+
+impl Forgeable<'_> {
+    /// Returns advice for the log. `setting` is the name of the runtime's list of trusted origins.
+    pub fn help(&self, setting: &str) -> String {
+        if self.origin == Some("null") {
+            return "if the page is yours, give it an origin: don't sandbox it, and use HTTPS or \
+                    `Referrer-Policy: same-origin`"
+                .to_owned();
+        }
+        format!(
+            "if the page is yours, pass its origin to `{setting}`; if it has this server's host, \
+             make your proxy keep `Host` or set `X-Forwarded-Host`"
+        )
+    }
 }
 
 /// The origins on other sites whose pages may write with the user's credentials.
@@ -90,7 +106,7 @@ pub struct InvalidOrigin(String);
 impl fmt::Display for InvalidOrigin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let expected = "a scheme and a host without wildcards, such as `https://app.example`";
-        write!(f, "ignored the trusted origin `{}`: expected {expected}", self.0)
+        write!(f, "invalid trusted origin `{}`: expected {expected}", self.0)
     }
 }
 
@@ -113,13 +129,17 @@ impl<'r, H: Fn() -> I, I: Iterator<Item = (&'r str, &'r [u8])>> Request<'r, H> {
             return site == "cross-site";
         }
 
-        // Browsers only send that header to HTTPS and loopback addresses. Elsewhere, the host
-        // decides. A page can't set `X-Forwarded-Host` without a preflight.
+        // Browsers only send that header to HTTPS and loopback addresses. Elsewhere, the hosts
+        // decide. A page can't set `X-Forwarded-Host` without a preflight.
         let Some(origin) = self.values("origin").next() else { return false };
-        let Some((_, page)) = origin.split_once("://") else { return true };
+        let page = origin.split_once("://").map_or("", |(_, host)| site_of(without_port(host)));
         let forwarded = self.values("x-forwarded-host").flat_map(|hosts| hosts.split(','));
-        let mut own_hosts = self.values("host").chain(self.authority).chain(forwarded);
-        !own_hosts.any(|own| without_port(own.trim()).eq_ignore_ascii_case(without_port(page)))
+        let own_hosts = self.values("host").chain(self.authority).chain(forwarded);
+        let mut own_hosts = own_hosts
+            .map(|host| without_port(host.trim()))
+            .filter(|host| !may_be_upstream(host))
+            .peekable();
+        own_hosts.peek().is_some() && !own_hosts.any(|own| site_of(own).eq_ignore_ascii_case(page))
     }
 
     fn needs_preflight(&self) -> bool {
@@ -127,6 +147,7 @@ impl<'r, H: Fn() -> I, I: Iterator<Item = (&'r str, &'r [u8])>> Request<'r, H> {
         let has_other_type = media_types.peek().is_some() && !media_types.any(may_be_simple);
 
         let has_token = self.values("authorization").any(|value| !is_automatic_scheme(value))
+            || (self.headers)().any(|(name, _)| name.contains("csrf") || name.contains("xsrf"))
             || self.key_headers.iter().any(|name| self.values(name).next().is_some());
         // No script can set a header in these modes, so a login proxy has added the token.
         let is_scripted =
@@ -144,6 +165,19 @@ fn may_be_simple(media_type: &str) -> bool {
     !is_valid || SIMPLE_MEDIA_TYPES.iter().any(|simple| essence.eq_ignore_ascii_case(simple))
 }
 
+/// Returns true for a host such as `127.0.0.1` or `backend`. By default, nginx replaces the
+/// browser's host with one of these, which says nothing about the site.
+fn may_be_upstream(host: &str) -> bool {
+    is_loopback(host) || !host.contains(['.', ':'])
+}
+
+/// Returns an address, or the last two labels of a name. Without a list of public suffixes, that
+/// takes some sites for one, but never one for two.
+fn site_of(host: &str) -> &str {
+    let second_dot = host.rmatch_indices('.').nth(1).filter(|_| !is_ipv4(host));
+    second_dot.map_or(host, |(dot, _)| host.split_at(dot + 1).1)
+}
+
 fn without_port(authority: &str) -> &str {
     match authority.rsplit_once(':') {
         Some((host, port)) if !port.ends_with(']') => host,
@@ -155,14 +189,14 @@ fn without_port(authority: &str) -> &str {
 mod tests {
     use super::*;
 
-    /// Checks a request to `api.example` that has these headers, separated by ` | `.
+    /// Checks a request that has these headers, separated by ` | `.
     fn is_forgeable(method: &str, headers: &str) -> bool {
         let mut trusted = TrustedOrigins::default();
         trusted.add("HTTPS://App.Example:443/").unwrap();
         let pairs = || headers.split(" | ").filter_map(|header| header.split_once(": "));
         let request = Request {
             method,
-            authority: Some("api.example:8080"),
+            authority: None,
             headers: || pairs().map(|(name, value)| (name, value.as_bytes())),
             key_headers: &["X-Api-Key"],
         };
@@ -186,6 +220,7 @@ mod tests {
             ("sec-fetch-mode: cors", true),
             ("sec-fetch-mode: cors | authorization: Bearer a", false),
             ("sec-fetch-mode: cors | x-api-key: a", false),
+            ("sec-fetch-mode: cors | x-csrf-token: a", false),
             ("sec-fetch-mode: navigate | authorization: Bearer a", true),
             ("origin: https://app.example", false),
             ("origin: http://app.example", true),
@@ -200,15 +235,22 @@ mod tests {
     #[test]
     fn the_origin_decides_if_the_browser_does_not_name_the_site() {
         for (headers, expected) in [
-            ("cookie: a=b", false),
-            ("origin: http://evil.example", true),
-            ("origin: null", true),
-            ("origin: http://api.example:3000", false),
-            ("origin: http://[::1] | host: [::1]:8080", false),
-            ("origin: http://[::2] | host: [::1]", true),
-            ("origin: http://shop | x-forwarded-host: shop, proxy", false),
-            ("origin: https://www.example | sec-fetch-site: same-site", false),
-            ("origin: null | sec-fetch-site: same-origin", false),
+            ("host: api.shop.example", false),
+            ("host: api.shop.example | origin: http://evil.example", true),
+            ("host: api.shop.example | origin: null", true),
+            ("host: api.shop.example:8080 | origin: http://www.Shop.example:3000", false),
+            ("host: 10.0.0.1:8080 | origin: http://10.0.0.1", false),
+            ("host: 10.0.0.1 | origin: http://11.0.0.1", true),
+            ("host: [fd00::1]:8080 | origin: http://[fd00::1]", false),
+            ("host: [fd00::1] | origin: http://[fd00::2]", true),
+            ("host: 127.0.0.1:8080 | origin: http://shop.example", false),
+            ("host: backend | origin: http://shop.example", false),
+            ("host: backend | x-forwarded-host: shop.example | origin: http://evil.example", true),
+            (
+                "host: 10.0.0.1 | x-forwarded-host: shop.example | origin: http://shop.example",
+                false,
+            ),
+            ("host: shop.example | origin: null | sec-fetch-site: same-origin", false),
         ] {
             assert_eq!(is_forgeable("POST", headers), expected, "{headers}");
         }

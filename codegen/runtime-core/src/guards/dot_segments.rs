@@ -1,7 +1,5 @@
 //! Finds `.` and `..` in paths, which lead out of a directory or a base URL once they're resolved.
 
-use percent_encoding::percent_decode_str;
-
 /// A segment that names no resource of its own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DotSegment {
@@ -14,7 +12,12 @@ pub enum DotSegment {
 impl DotSegment {
     /// Reads one percent-encoded segment as a URL parser does, so `%2e.` is `..`.
     pub fn of_url(segment: &str) -> Option<Self> {
-        Self::of_decoded(&percent_decode_str(segment).collect::<Vec<u8>>())
+        let is_any =
+            |spellings: &[&str]| spellings.iter().any(|own| segment.eq_ignore_ascii_case(own));
+        if is_any(&[".", "%2e"]) {
+            return Some(Self::Current);
+        }
+        is_any(&["..", ".%2e", "%2e.", "%2e%2e"]).then_some(Self::Parent)
     }
 
     fn of_decoded(segment: &[u8]) -> Option<Self> {

@@ -17,16 +17,20 @@
 //! assert!(!transfers.is_full());
 //! ```
 
-use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::collections::BTreeMap;
+use std::future::poll_fn;
+use std::pin::pin;
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::task::Poll;
 use std::time::Duration;
 
 /// How many abandoned handlers an operation may have before its new writes are refused. Without a
 /// limit, a caller could start any number of them by calling and leaving.
 pub const MAX_ABANDONED: usize = 1000;
 
-/// How long an abandoned handler may run. It's only meant for handlers that hang, which would
-/// otherwise fill their operation's backlog for good.
+/// How long an abandoned handler may run before it [counts as hung](Abandoned::finish). Such
+/// handlers would otherwise fill their operation's backlog for good.
 pub const GRACE: Duration = Duration::from_mins(5);
 
 /// The log message for a write that's refused because its [`Backlog`] is full.
@@ -34,7 +38,7 @@ pub const REFUSED: &str = "refused a write: the limit of abandoned handlers is r
 
 /// The log message for a handler that has used up its [`GRACE`].
 pub const CANCELLED: &str =
-    "cancelled a handler five minutes after its caller had gone, so its work may be half done";
+    "cancelled an abandoned handler that hung for five minutes, so its work may be half done";
 
 /// The advice that goes with both messages.
 pub const HELP: &str = "if the handler is safe to stop, as a long poll is, call `cancel_when_abandoned()` at its start";
@@ -78,33 +82,91 @@ impl Drop for Unfinished {
     }
 }
 
-/// The abandoned handlers of one operation. Clones share the count.
+/// The abandoned handlers of one operation. Clones share them.
 ///
 /// Each operation has its own, so that one that's stuck doesn't block the others.
 #[derive(Debug, Clone, Default)]
-pub struct Backlog(Arc<AtomicUsize>);
+pub struct Backlog(Arc<Handlers>);
+
+#[derive(Debug, Default)]
+struct Handlers {
+    /// The length of `queue`, which a new write can read without the lock.
+    count: AtomicUsize,
+    next_ticket: AtomicU64,
+    /// Tells for each handler whether an older one has finished during its current [`GRACE`].
+    queue: Mutex<BTreeMap<u64, bool>>,
+}
 
 impl Backlog {
     /// Returns true if a new write has to be refused.
     #[inline]
     pub fn is_full(&self) -> bool {
-        self.0.load(Ordering::Relaxed) >= MAX_ABANDONED
+        self.0.count.load(Ordering::Relaxed) >= MAX_ABANDONED
     }
 
     /// Counts an abandoned handler. That always succeeds, since the handler has begun.
     pub fn add(&self) -> Abandoned {
-        self.0.fetch_add(1, Ordering::Relaxed);
-        Abandoned(self.clone())
+        let ticket = self.0.next_ticket.fetch_add(1, Ordering::Relaxed);
+        self.queue().insert(ticket, false);
+        self.0.count.fetch_add(1, Ordering::Relaxed);
+        Abandoned { backlog: self.clone(), ticket, has_hung: false }
+    }
+
+    fn queue(&self) -> MutexGuard<'_, BTreeMap<u64, bool>> {
+        self.0.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 /// A handler's place in a [`Backlog`], until it's dropped.
 #[derive(Debug)]
 #[must_use]
-pub struct Abandoned(Backlog);
+pub struct Abandoned {
+    backlog: Backlog,
+    ticket: u64,
+    has_hung: bool,
+}
+
+impl Abandoned {
+    /// Runs the rest of the handler, or returns `None` if it hangs. `sleep` is the async runtime's.
+    ///
+    /// Its [`GRACE`] is renewed as long as older handlers keep finishing. It may then be waiting
+    /// for their database connection, and a fixed limit would cut it just after it got one.
+    pub async fn finish<T, S: Future<Output = ()>>(
+        &mut self,
+        handler: impl Future<Output = T>,
+        sleep: impl Fn(Duration) -> S,
+    ) -> Option<T> {
+        let mut handler = pin!(handler);
+        loop {
+            let mut grace = pin!(sleep(GRACE));
+            let period = poll_fn(|context| {
+                // The timer goes first, since a busy handler can use up its task's turn.
+                let timer = grace.as_mut().poll(context);
+                match handler.as_mut().poll(context) {
+                    Poll::Ready(output) => Poll::Ready(Some(output)),
+                    Poll::Pending => timer.map(|()| None),
+                }
+            });
+            if let Some(output) = period.await {
+                return Some(output);
+            }
+
+            let has_advanced = self.backlog.queue().insert(self.ticket, false);
+            if has_advanced != Some(true) {
+                self.has_hung = true;
+                return None;
+            }
+        }
+    }
+}
 
 impl Drop for Abandoned {
     fn drop(&mut self) {
-        self.0.0.fetch_sub(1, Ordering::Relaxed);
+        let mut queue = self.backlog.queue();
+        queue.remove(&self.ticket);
+        if !self.has_hung {
+            queue.range_mut(self.ticket..).for_each(|(_, has_advanced)| *has_advanced = true);
+        }
+        self.backlog.0.count.fetch_sub(1, Ordering::Relaxed);
     }
 }

@@ -65,9 +65,9 @@ pub struct Options {
     /// handlers.
     ///
     /// Requests that miss the deadline get a 503. A `POST` or `PATCH` handler that has begun
-    /// [keeps running](super::Service#when-a-caller-leaves). **A `PUT` or `DELETE` handler is
-    /// cancelled, even in the middle of a write**, because clients retry these. The default is
-    /// `None`.
+    /// [keeps running](super::Service#when-a-caller-leaves), so if clients retry it with an
+    /// `Idempotency-Key`, record that key first. **A `PUT` or `DELETE` handler is cancelled, even
+    /// in the middle of a write**, because clients always retry these. The default is `None`.
     pub deadline: Option<Duration>,
     /// Whether to keep the `X-Request-Id` that a caller sends, instead of generating one.
     ///

@@ -30,6 +30,7 @@ use super::surface::Fault;
 use crate::json::decoding::meter::Meter;
 use crate::message::fields::Fields;
 use crate::message::received::{Message, Received};
+use crate::message::streams::is_final;
 use crate::message::{Format, InternalCause, Media, ResponseSpec};
 use axum::body::Body;
 use bytes::Bytes;
@@ -567,8 +568,9 @@ impl<'a> Pipeline<'a> {
         // A handler that ignores an error in its request's body has only seen a part of it.
         if matches!(&outcome, Ok(Ok(response)) if response.is_success)
             && let Some(error) = context.take_body_error()
+            && is_final(&error, context.mode)
         {
-            tracing::info!(%error, "the request body has failed, so the handler's success isn't sent");
+            tracing::warn!(%error, "the request body has failed, so the handler's success isn't sent");
             return Err(receive::rejection(error).after_call());
         }
         outcome.unwrap_or_else(|panicked| Err(Rejection::from(panicked).after_call()))

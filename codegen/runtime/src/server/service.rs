@@ -81,14 +81,16 @@ pub(super) struct Inner {
 /// A request is *abandoned* when its caller disconnects, its [deadline](Options::deadline) expires,
 /// or a layer drops it. The handler of a safe method such as `GET` is then dropped, and so is one
 /// that has called [`cancel_when_abandoned`](super::Call::cancel_when_abandoned). Any other handler
-/// that has begun keeps running, so that a write isn't left half done.
+/// that has begun keeps running, so that a write isn't left half done. The deadline still cancels
+/// `PUT` and `DELETE`.
 ///
-/// If the caller of `serve` disconnects, the whole request runs to its end. In the other cases, the
-/// handler continues for up to five minutes on a task of its own. That's outside your layers, so
-/// it loses their permits and task-local values. With other servers, await
-/// [`wait_for_writes`](super::wait_for_writes) before you exit.
+/// A disconnect from `serve` doesn't affect the request. After any other event, the handler
+/// continues on a task of its own. That's outside your layers, so it loses their permits and
+/// task-local values. With other servers, await [`wait_for_writes`](super::wait_for_writes) before
+/// you exit.
 ///
-/// While an operation has 1,000 abandoned handlers, its new requests get a 503.
+/// Such a handler gets five minutes, and five more whenever an older one of its operation has
+/// finished meanwhile. While an operation has 1,000 abandoned handlers, new requests get a 503.
 #[derive(Clone)]
 pub struct Service<S = ()> {
     pub(super) inner: Arc<Inner>,
@@ -250,8 +252,12 @@ impl<S> Service<S> {
     /// cookie, Basic authentication or a client certificate, the service responds with 403 to such
     /// a request from another site. Subdomains of one site count as the same site.
     ///
-    /// Browsers only name the site to HTTPS and loopback addresses. Elsewhere, the host in `Origin`
-    /// must equal `Host` or `X-Forwarded-Host`, apart from the port.
+    /// Browsers only name the site to HTTPS and loopback addresses. Elsewhere, the service compares
+    /// the last two labels of `Origin` with those of `Host` or `X-Forwarded-Host`. It can't do that
+    /// for a loopback address or a name without a dot, so make your proxy keep the host.
+    ///
+    /// A token or key header counts as proof of a preflight, so a proxy that adds one has to check
+    /// `Origin` itself.
     ///
     /// An invalid origin is ignored with a warning.
     #[doc(alias = "csrf")]

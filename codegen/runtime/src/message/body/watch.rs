@@ -40,18 +40,21 @@ impl Watch {
 
     /// Records an error for which the sender of the body is responsible.
     pub(crate) fn note_error(&self, error: &BodyError) {
-        self.first_error.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_with(|| {
-            match error {
-                BodyError::TooLarge(limit) => BodyError::TooLarge(*limit),
-                BodyError::TimedOut => BodyError::TimedOut,
-                BodyError::Sent => BodyError::Sent,
-                BodyError::Decode(error) => BodyError::Decode(error.clone()),
-                BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
-                BodyError::Failed(error) => match error.downcast_ref::<NoRoom>() {
-                    Some(no_room) => no_room.into_error(),
-                    None => BodyError::Failed(error.to_string().into()),
-                },
-            }
+        let mut first = self.first_error.lock().unwrap_or_else(PoisonError::into_inner);
+        // A reader may have skipped an invalid item, which must not hide a later failure.
+        first.take_if(|first| {
+            matches!(first, BodyError::Decode(_)) && !matches!(error, BodyError::Decode(_))
+        });
+        first.get_or_insert_with(|| match error {
+            BodyError::TooLarge(limit) => BodyError::TooLarge(*limit),
+            BodyError::TimedOut => BodyError::TimedOut,
+            BodyError::Sent => BodyError::Sent,
+            BodyError::Decode(error) => BodyError::Decode(error.clone()),
+            BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
+            BodyError::Failed(error) => match error.downcast_ref::<NoRoom>() {
+                Some(no_room) => no_room.into_error(),
+                None => BodyError::Failed(error.to_string().into()),
+            },
         });
     }
 

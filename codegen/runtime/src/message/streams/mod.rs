@@ -26,7 +26,7 @@ use std::task::{Context, Poll, ready};
 
 /// Returns true if reading ends with this error. Only a client may skip an item that violates the
 /// contract.
-fn is_final(error: &BodyError, mode: Mode) -> bool {
+pub(crate) fn is_final(error: &BodyError, mode: Mode) -> bool {
     mode.is_for_requests() || !matches!(error, BodyError::Decode(_))
 }
 

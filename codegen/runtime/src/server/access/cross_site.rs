@@ -50,13 +50,13 @@ pub(super) fn is_automatic(kind: SchemeKind) -> bool {
     }
 }
 
-/// Checks a request whose credentials are all [automatic](is_automatic).
+/// Checks a request that [automatic](is_automatic) credentials alone could authenticate.
 pub(crate) fn check(inner: &Inner, context: &Context) -> Result<(), Rejection> {
     let Some(forgeable) = inner.cross_site.find_forgeable(&context.parts) else { return Ok(()) };
     tracing::warn!(
         operation = context.operation().id,
         origin = forgeable.origin,
-        help = "if the page is yours, pass its origin to `Service::with_trusted_origins`",
+        help = forgeable.help("Service::with_trusted_origins"),
         "refused a cross-site request"
     );
     Err(Rejection::fault(Fault::Denied, REFUSAL))

@@ -256,6 +256,7 @@ pub(crate) fn hold(reservation: Option<&Arc<Reservation>>, bytes: usize) -> Resu
 
 /// The rejection of a request for which other requests leave no memory.
 pub(crate) fn overloaded() -> Rejection {
+    tracing::warn!(target: LOG_TARGET, limit = "buffered_bytes", "refused a request: the memory budget is spent");
     Rejection::service(ServiceError::Overloaded, response_text::OVERLOADED)
 }
 

@@ -119,15 +119,16 @@ impl<W> Call<W> {
         self.context.request_id.as_str()
     }
 
-    /// Returns the deadline, after which the handler's response is discarded. Long-running work
-    /// should stop by then. Pass-through operations have no deadline.
+    /// Returns the deadline, after which the handler's response is discarded. Pass-through
+    /// operations have no deadline.
     pub fn deadline(&self) -> Option<Instant> {
         self.context.handler_deadline()
     }
 
     /// Returns the time until the [deadline](Self::deadline), or zero if it has passed.
     ///
-    /// To apply the deadline to upstream calls, use the client's `with_deadline_from(&call)`.
+    /// To apply the deadline to upstream calls, use the client's `with_deadline_from(&call)`. Don't
+    /// do that in a write with several steps, which it could leave half done.
     pub fn time_left(&self) -> Option<Duration> {
         // The server enforces the deadline with tokio's clock, which tests can pause.
         Some(self.deadline()?.saturating_duration_since(tokio::time::Instant::now().into_std()))

@@ -4,8 +4,8 @@
 //!
 //! | Event | Noticed by | The handler runs on | Time limit |
 //! |---|---|---|---|
-//! | The service's future is dropped | `../running.rs` | a task of its own | [`GRACE`] |
-//! | The deadline passes | [`Write::finish`] | a task of its own | [`GRACE`] |
+//! | The service's future is dropped | `../running.rs` | a task of its own | Five minutes |
+//! | The deadline passes | [`Write::finish`] | a task of its own | Five minutes |
 //! | A caller of `serve` leaves | `../serving/work.rs` | a task with all layers | None |
 //!
 //! In each case, it counts toward its operation's backlog.
@@ -17,7 +17,7 @@ use crate::server::deadline::{timed_out, until};
 use crate::server::refusals::rejection::Rejection;
 use crate::server::refusals::response_text;
 use crate::server::surface::ServiceError;
-use counterpart_core::guards::writes::{self, Abandoned, GRACE, MAX_ABANDONED, Unfinished};
+use counterpart_core::guards::writes::{self, Abandoned, MAX_ABANDONED, Unfinished};
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::sync::atomic::AtomicBool;
@@ -28,13 +28,16 @@ use std::task::Poll;
 ///
 /// Such a handler [outlives its caller](super::super::Service#when-a-caller-leaves), while most
 /// servers' graceful shutdown only waits for connections. Await this after the server has stopped,
-/// so that exiting doesn't leave a write half done. `serve` waits for its own writes.
+/// so that exiting doesn't leave a write half done. `serve` waits for its own requests.
 ///
 /// ```no_run
 /// # async fn run(listener: tokio::net::TcpListener, app: axum::Router) -> std::io::Result<()> {
 /// # let signal = async {};
 /// axum::serve(listener, app).with_graceful_shutdown(signal).await?;
-/// counterpart::server::wait_for_writes().await;
+/// let limit = std::time::Duration::from_secs(20);
+/// if tokio::time::timeout(limit, counterpart::server::wait_for_writes()).await.is_err() {
+///     tracing::warn!("exiting while writes are still running");
+/// }
 /// # Ok(())
 /// # }
 /// ```
@@ -118,7 +121,7 @@ impl<'c> Write<'c> {
         };
         match outcome {
             Ok(Some(outcome)) => Ok(outcome),
-            Err(late) if self.ends_at_deadline() => Err(late),
+            Err(late) if self.ends_at_deadline() => Err(self.report_cut(late)),
             Ok(None) | Err(_) => Box::pin(self.finish_detached(handler)).await,
         }
     }
@@ -129,7 +132,6 @@ impl<'c> Write<'c> {
     ) -> Result<Result<T, Panicked>, Rejection> {
         let context = self.context;
         context.write.detach();
-        self.abandon();
 
         let wanted = poll_fn(|task| match Pin::new(&mut handler).poll(task) {
             Poll::Pending if context.write.cancels_when_abandoned() => {
@@ -138,18 +140,29 @@ impl<'c> Write<'c> {
             polled => polled.map(Ok),
         });
         let deadline = context.handler_deadline().filter(|_| self.ends_at_deadline());
-        let Ok(outcome) = tokio::time::timeout(GRACE, until(deadline, wanted)).await else {
+        let Some(outcome) =
+            self.abandon().finish(until(deadline, wanted), tokio::time::sleep).await
+        else {
             let operation = context.operation().id;
             tracing::warn!(operation, help = writes::HELP, "{}", writes::CANCELLED);
             return Err(timed_out());
         };
-        outcome.flatten()
+        outcome.map_err(|late| self.report_cut(late)).flatten()
     }
 
     /// Clients retry `PUT` and `DELETE` after the deadline's 503. If the first attempt were still
     /// running, it could overwrite a later write.
     fn ends_at_deadline(&self) -> bool {
         self.context.parts.method.is_idempotent() || self.context.write.cancels_when_abandoned()
+    }
+
+    /// Logs that the deadline has cancelled the handler, unless that asked for it.
+    fn report_cut(&self, late: Rejection) -> Rejection {
+        if !self.context.write.cancels_when_abandoned() {
+            let operation = self.context.operation().id;
+            tracing::warn!(operation, "the deadline has cancelled a write, which may be half done");
+        }
+        late
     }
 
     /// Tells `serve` what to do with this request, if its caller has left.
@@ -161,13 +174,13 @@ impl<'c> Write<'c> {
         if !departure::has_happened() || self.context.peer().is_none() {
             return;
         }
-        self.abandon();
+        _ = self.abandon();
         let cancels = self.context.write.cancels_when_abandoned();
         departure::react(if cancels { Reaction::Cancel } else { Reaction::Backlogged });
     }
 
-    fn abandon(&mut self) {
-        self.abandoned.get_or_insert_with(|| self.context.plan.backlog.add());
+    fn abandon(&mut self) -> &mut Abandoned {
+        self.abandoned.get_or_insert_with(|| self.context.plan.backlog.add())
     }
 }
 

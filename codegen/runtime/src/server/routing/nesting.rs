@@ -10,8 +10,8 @@ use crate::server::surface::Operation;
 use axum::extract::NestedPath;
 use http::request::Parts;
 
-/// Returns the operation that matches the request's full path, if its template spells out the
-/// prefix. A template such as `/{owner}/{repo}` doesn't count, since it would match any prefix.
+/// Returns an operation with the request's full path, if its template spells out the prefix. A
+/// template such as `/{owner}/{repo}` doesn't count, since it would match any prefix.
 pub(crate) fn hidden_operation(
     routes: &Routes,
     operations: &'static [Operation],
@@ -23,7 +23,11 @@ pub(crate) fn hidden_operation(
 
     // The document may omit the outer prefixes, such as `/api` in `/api/admin`.
     loop {
-        if let Found::Operation(index, _) = routes.find(parts.method.as_str(), path, query)
+        let found = match routes.find(parts.method.as_str(), path, query) {
+            Found::OtherMethods(allowed) => routes.find(allowed.first()?, path, query),
+            found => found,
+        };
+        if let Found::Operation(index, _) = found
             && let Some(operation) = operations.get(index)
             && spells_out(operation.request.path, prefix)
         {

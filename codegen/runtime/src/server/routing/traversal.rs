@@ -69,7 +69,8 @@ fn objection(parameter: &Parameter, json: &str) -> Option<&'static str> {
     {
         return Some(ABSOLUTE);
     }
-    (json.contains("..") && any_string(json, has_parent)).then_some(PARENT_SEGMENT)
+    let may_have_dots = json.contains("..") || json.contains("\\u");
+    (may_have_dots && any_string(json, has_parent)).then_some(PARENT_SEGMENT)
 }
 
 /// A parameter that allows reserved text doesn't count, since Azure's IDs start with a slash.

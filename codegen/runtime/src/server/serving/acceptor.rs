@@ -157,10 +157,16 @@ impl Shutdown {
     }
 }
 
-/// Counts a connection until it and its handlers have ended.
+/// Counts a connection until it's released or dropped.
 pub(super) struct Permit {
     pub(super) is_overload: bool,
-    _held: OwnedSemaphorePermit,
+    held: Mutex<Option<OwnedSemaphorePermit>>,
+}
+
+impl Permit {
+    pub(super) fn release(&self) {
+        *self.held.lock().unwrap_or_else(PoisonError::into_inner) = None;
+    }
 }
 
 struct Accepted {
@@ -205,9 +211,10 @@ impl Permits {
     }
 
     fn take(&self) -> Option<Permit> {
-        let take = |semaphore: &Arc<Semaphore>| semaphore.clone().try_acquire_owned().ok();
-        let served = take(&self.served).map(|held| Permit { is_overload: false, _held: held });
-        served
-            .or_else(|| take(&self.overload).map(|held| Permit { is_overload: true, _held: held }))
+        let take = |semaphore: &Arc<Semaphore>, is_overload| {
+            let held = semaphore.clone().try_acquire_owned().ok()?;
+            Some(Permit { is_overload, held: Mutex::new(Some(held)) })
+        };
+        take(&self.served, false).or_else(|| take(&self.overload, true))
     }
 }

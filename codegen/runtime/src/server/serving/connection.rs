@@ -27,8 +27,8 @@ use std::net::SocketAddr;
 use std::ops::Deref;
 use std::pin::pin;
 use std::sync::Arc;
-use std::sync::atomic::AtomicUsize;
-use std::sync::atomic::Ordering::{Acquire, Relaxed, Release};
+use std::sync::atomic::Ordering::{Relaxed, SeqCst};
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::sync::oneshot;
@@ -65,6 +65,7 @@ pub(super) struct Connection {
     ended_requests: AtomicUsize,
     /// The open requests that are in an operation's backlog.
     backlogged_requests: AtomicUsize,
+    is_closed: AtomicBool,
 }
 
 impl Connection {
@@ -85,6 +86,7 @@ impl Connection {
             started_requests: AtomicUsize::new(0),
             ended_requests: AtomicUsize::new(0),
             backlogged_requests: AtomicUsize::new(0),
+            is_closed: AtomicBool::new(false),
         })
     }
 
@@ -97,6 +99,8 @@ impl Connection {
         let (mut keep_writing, stop_writing) = oneshot::channel();
         let socket = Socket::new(stream, self.socket.clone(), stop_writing, send_timeout);
         self.serve_requests(socket, respond).await;
+        self.is_closed.store(true, SeqCst);
+        self.release_unused_permit();
 
         // After an upgrade, such as to WebSocket, the application has the socket. That neither
         // counts as a connection nor delays a shutdown, but `send_timeout` still applies.
@@ -234,8 +238,17 @@ impl Connection {
 
     /// Counts requests whose handler is running, or whose response is being produced.
     fn open_requests(&self) -> usize {
-        let ended = self.ended_requests.load(Acquire);
+        let ended = self.ended_requests.load(SeqCst);
         self.started_requests.load(Relaxed).wrapping_sub(ended)
+    }
+
+    /// Keeps one stuck operation's abandoned handlers from using up the server's connections.
+    fn release_unused_permit(&self) {
+        if self.is_closed.load(SeqCst)
+            && self.open_requests() <= self.backlogged_requests.load(SeqCst)
+        {
+            self.permit.release();
+        }
     }
 
     pub(super) fn started_requests(&self) -> usize {
@@ -259,10 +272,11 @@ impl OpenRequest {
         Self { connection, is_backlogged: false }
     }
 
-    /// Stops counting the request toward [`MAX_REQUESTS`].
+    /// Stops counting the request toward [`MAX_REQUESTS`] and the limit of connections.
     pub(super) fn mark_backlogged(&mut self) {
         if !std::mem::replace(&mut self.is_backlogged, true) {
-            self.backlogged_requests.fetch_add(1, Relaxed);
+            self.backlogged_requests.fetch_add(1, SeqCst);
+            self.release_unused_permit();
         }
     }
 }
@@ -277,10 +291,11 @@ impl Deref for OpenRequest {
 
 impl Drop for OpenRequest {
     fn drop(&mut self) {
-        self.ended_requests.fetch_add(1, Release);
         if self.is_backlogged {
-            self.backlogged_requests.fetch_sub(1, Relaxed);
+            self.backlogged_requests.fetch_sub(1, SeqCst);
         }
+        self.ended_requests.fetch_add(1, SeqCst);
+        self.release_unused_permit();
     }
 }
 

@@ -60,8 +60,9 @@
 //! for a response of at most 65,535 bytes, whose end hyper has already seen, so the connection is
 //! dropped then too.
 //!
-//! A handler that runs on after its caller has left still holds its connection's permit. Otherwise
-//! a caller could start any number of handlers by connecting, sending and leaving.
+//! A handler that runs on after its caller has left still holds its connection's permit, unless its
+//! operation's backlog counts it. Otherwise a caller could start any number of handlers by
+//! connecting, sending and leaving.
 //!
 //! The service times the body of a request (`../content/receive.rs`), since it also runs on other
 //! servers, which have no watchdog. It shares its timer with the client (`clock/peer_timeout.rs`).
@@ -347,11 +348,12 @@ impl Serve {
             signals.next().await;
         };
         tokio::select! {
-                    () = serve_site(self.listener, site, limits, first_signal) => {}
-                    () = second_signal => {
-         tracing::warn!(cut_writes = writes::unfinished(), "second signal; closing connections");
+            () = serve_site(self.listener, site, limits, first_signal) => {}
+            () = second_signal => {
+                let cut_writes = writes::unfinished();
+                tracing::warn!(cut_writes, "second signal; closing connections");
+            }
         }
-                }
         Ok(())
     }
 }

@@ -94,9 +94,14 @@ impl Writes {
     }
 
     /// Returns the status, or `None` if the caller gives up first.
-    async fn call(&mut self, method: Method, target: &str, patience: Duration) -> Option<u16> {
+    async fn call(
+        &mut self,
+        method: Method,
+        target: &str,
+        caller_timeout: Duration,
+    ) -> Option<u16> {
         let request = Request::builder().method(method).uri(target).body(Body::empty()).unwrap();
-        let response = timeout(patience, self.service.handle(request)).await.ok();
+        let response = timeout(caller_timeout, self.service.handle(request)).await.ok();
         assert_eq!(self.progress.try_recv(), Ok("started"));
         response.map(|Ok(response)| response.status().as_u16())
     }
@@ -149,15 +154,32 @@ async fn an_abandoned_put_still_ends_at_its_deadline() {
 #[tokio::test(start_paused = true)]
 async fn a_handler_that_hangs_is_cancelled_after_five_minutes() {
     let log = logged(async {
-        for (deadline, patience) in [(None, MINUTE), (Some(MINUTE), NEVER)] {
+        for (deadline, caller_timeout) in [(None, MINUTE), (Some(MINUTE), NEVER)] {
             let mut writes = Writes::new(deadline);
-            writes.call(Method::POST, "/", patience).await;
+            writes.call(Method::POST, "/", caller_timeout).await;
             assert_eq!(writes.ending_after(GRACE.saturating_sub(SHORT)).await, None);
             assert_eq!(writes.ending_after(2 * SHORT).await, Some("dropped"));
         }
     });
     let log = log.await;
     assert_eq!(log.matches("may be half done operation=\"post\"").count(), 2, "{log}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn handlers_in_a_queue_that_moves_get_more_time() {
+    let mut writes = Writes::new(None);
+    for _ in 0..5 {
+        writes.call(Method::POST, "/", SHORT).await;
+    }
+    for _ in 0..3 {
+        assert_eq!(writes.ending_after(4 * MINUTE).await, None);
+        writes.go.notify_one();
+        assert_eq!(writes.ending_after(SHORT).await, Some("finished"));
+    }
+
+    // Cancelling one that hangs doesn't renew the other's time.
+    assert_eq!(writes.ending_after(2 * GRACE).await, Some("dropped"));
+    assert_eq!(writes.progress.try_recv(), Ok("dropped"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -176,6 +198,21 @@ async fn a_handler_has_no_time_limit_if_its_caller_leaves_serve() {
     running.get("/").await;
     writes.go.notify_one();
     assert_eq!(writes.progress.recv().await, Some("finished"));
+}
+
+#[tokio::test]
+async fn abandoned_handlers_leave_the_connections_to_others() {
+    let mut writes = Writes::new(None);
+    let running = Running::new(writes.service.clone(), |limits| {
+        (limits.connections, limits.overload_connections) = (1, 0);
+    })
+    .await;
+    for _ in 0..3 {
+        let mut stream = running.send("POST / HTTP/1.1\r\nhost: a\r\n\r\n").await;
+        assert_eq!(soon(writes.progress.recv()).await, Some("started"));
+        stream.shutdown().await.unwrap();
+    }
+    assert!(running.get("/other").await.starts_with("HTTP/1.1 404 "));
 }
 
 #[tokio::test]

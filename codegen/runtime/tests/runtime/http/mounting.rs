@@ -20,6 +20,7 @@ request! { pub struct Export: GET "/users/export" {} }
 request! { pub struct Cafe: GET "/users/café" {} }
 request! { pub struct Branch: GET "/users/café-{number}" {} }
 request! { pub struct Dish: GET "/menü/{name}" {} }
+request! { pub struct DeleteDish: DELETE "/admin/menü/{name}" {} }
 request! { pub struct AdminUser: GET "/admin/users/{id}" {} }
 
 static SURFACE: Surface = Surface {
@@ -35,6 +36,7 @@ static SURFACE: Surface = Surface {
         Operation { id: "cafe", ..Operation::of::<Cafe, PingResponse>() },
         Operation { id: "branch", ..Operation::of::<Branch, PingResponse>() },
         Operation { id: "dish", ..Operation::of::<Dish, PingResponse>() },
+        Operation { id: "delete_dish", ..Operation::of::<DeleteDish, PingResponse>() },
         Operation { id: "admin_user", ..Operation::of::<AdminUser, PingResponse>() },
     ],
 };
@@ -219,6 +221,9 @@ fn a_stripped_prefix_does_not_run_another_operation() {
         check("below a prefix", Router::new().nest("/api", mount.clone()), "/api", &cases);
         check("below a parameter", Router::new().nest("/{tenant}", mount), "/acme", &cases);
     }
+
+    let nested = Router::new().nest_service("/admin", service());
+    check("another method", nested, "/admin", &[("/men%C3%BC/a", "500")]);
 
     // These prefixes aren't the document's.
     let cases = [("/users/7", "user")];

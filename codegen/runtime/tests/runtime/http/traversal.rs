@@ -32,6 +32,10 @@ request! {
     }
 }
 
+request! {
+    pub struct Json: GET "/json/{name}" { pub name: String = path("name").content("application/json") => required string, }
+}
+
 static SURFACE: Surface = Surface {
     contract: "files",
     version: "1.0.0",
@@ -44,6 +48,7 @@ static SURFACE: Surface = Surface {
         Operation { id: "file", ..Operation::of::<File, PingResponse>() },
         Operation { id: "scope", ..Operation::of::<Scope, PingResponse>() },
         Operation { id: "label", ..Operation::of::<Label, PingResponse>() },
+        Operation { id: "json", ..Operation::of::<Json, PingResponse>() },
         Operation { id: "list", ..Operation::of::<List, PingResponse>() },
     ],
 };
@@ -61,6 +66,7 @@ impl Handler for Handlers {
             "file" => exchange.respond(accept::<File>),
             "scope" => exchange.respond(accept::<Scope>),
             "label" => exchange.respond(accept::<Label>),
+            "json" => exchange.respond(accept::<Json>),
             _ => exchange.respond(accept::<List>),
         }
     }
@@ -87,6 +93,7 @@ async fn a_value_that_leaves_its_directory_is_rejected() {
     )
     .await;
     check(400, &["/scopes/a/..", "/labels/...", "/lists/a,..", "/lists/a,..%2Fb"]).await;
+    check(400, &["/json/%22..%22", "/json/%22%5Cu002e%5Cu002e%22"]).await;
 }
 
 #[tokio::test]
@@ -94,4 +101,5 @@ async fn other_dots_and_slashes_pass() {
     check(204, &["/notes/main...dev", "/notes/.%2Fconfigure", "/notes/%22..%22", "/notes/%2Fa"])
         .await;
     check(204, &["/files/a/./b..c", "/files/%22a", "/scopes//subscriptions/7", "/labels/.."]).await;
+    check(204, &["/json/%22%5Cu002e%22"]).await;
 }

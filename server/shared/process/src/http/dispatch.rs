@@ -152,7 +152,7 @@ impl<S: Site> Dispatcher<S> {
         let path = request.uri().path().to_owned();
         let Ok(mut response) = tokio::time::timeout(timeout, self.0.site.handle(request)).await
         else {
-            tracing::error!("an operation exceeded its deadline and was cancelled");
+            tracing::error!("an operation exceeded its deadline");
             let detail = "the server took too long to respond; try again later";
             return self.0.site.error_response(ServiceError::Overloaded, &path, detail);
         };

@@ -26,7 +26,8 @@ pub struct Limits {
     /// Maximum time until the header section has arrived. Between requests, the
     /// [`idle_timeout`](crate::HttpServerBuilder::idle_timeout) applies instead.
     pub header_timeout: Duration,
-    /// Maximum time for a request. Two seconds later, it is cancelled with 503.
+    /// Maximum time for a request. Two seconds later, it gets a 503. A write that has begun keeps
+    /// running, and no longer counts among the `requests`.
     pub request_timeout: Duration,
     /// Maximum time that a shutdown waits for running requests.
     pub drain_timeout: Duration,

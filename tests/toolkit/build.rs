@@ -117,10 +117,13 @@ fn grpc_services() {
 /// The same operations for each way of serving.
 fn safeguards() {
     let directory = "tests/safeguards/contracts";
-    let server = |file| Build::new(format!("{directory}/{file}")).sides(Sides::Server);
-    server("openapi.yaml").name("safeguards").compile();
+    Build::new(format!("{directory}/openapi.yaml"))
+        .sides(Sides::Server)
+        .name("safeguards")
+        .compile();
 
-    let protos = server("standard.proto").input(format!("{directory}/strict.proto"));
+    let protos = Build::new(format!("{directory}/standard.proto"))
+        .input(format!("{directory}/strict.proto"));
     protos.include(directory).include("protos").name("safeguards-protos").compile();
 }
 

@@ -18,7 +18,7 @@ pub(crate) struct Frame {
 ///
 /// Unlike tonic's buffer, it doesn't allocate a length that has only been announced, and it keeps
 /// no memory between messages.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) struct FrameBuffer {
     /// The start of a frame that spans several chunks.
     partial: Vec<u8>,

@@ -495,9 +495,5 @@ crate::code::codes! {
     ///
     /// If there's no such name, code generation failed on a valid document. Please report this as a
     /// Counterpart bug, and include the error message.
-    ///
-    /// If the error mentions tonic-build, Counterpart can't adapt the server code that your
-    /// tonic-build version generates. Downgrade it with
-    /// `cargo update tonic-build --precise VERSION`.
     MESSAGES = "CP5090" "messages cannot be generated";
 }

@@ -5,7 +5,7 @@
 //!
 //! - `standard` generates ordinary services.
 //! - `client`, `server`, `code`, `error`, `event`, `method` and `problem` each generate one module
-//!   of a strict service, which uses Counterpart's proto options. `transport` runs tonic for them.
+//!   of a strict service, which uses Counterpart's proto options. `transport` has tonic's client.
 //! - `messages` runs prost, with help from `aliases`, `comments` and `stand_ins`. `json`,
 //!   `redacted` and `validation` implement additional traits for its types.
 //! - `root`, `manifest` and `descriptors` generate the rest of the crate.

@@ -15,7 +15,6 @@ use tonic::body::Body;
 use super::{Count, MessageSettings};
 use crate::frames::{Frame, FrameBuffer};
 
-#[derive(Debug)]
 pub(crate) struct RequestBody {
     /// It's never locked. The mutex only lets a handler's `Receiver` be `Sync`.
     body: Mutex<Body>,

@@ -10,6 +10,7 @@ mod body;
 mod codec;
 mod settings;
 
+use std::fmt;
 use std::future::poll_fn;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -44,7 +45,6 @@ pub(crate) struct Charge {
     _bound: Reservation,
 }
 
-#[derive(Debug)]
 pub(crate) struct MessageReader<Q> {
     body: RequestBody,
     count: Count,
@@ -56,8 +56,16 @@ pub(crate) struct MessageReader<Q> {
     pub(crate) corrupt_code: Code,
     /// The latest message's share of [`MessageSettings::bounds`].
     bound: Reservation,
-    /// What the latest message was charged in the budget.
+    /// What the latest message was charged in the budget, and in the bounds.
     last_size: usize,
+    last_bound: usize,
+}
+
+/// Omits the unread bytes, which can contain secrets.
+impl<Q> fmt::Debug for MessageReader<Q> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("MessageReader").field("path", &self.path).finish_non_exhaustive()
+    }
 }
 
 impl<Q: Message + Default> MessageReader<Q> {
@@ -96,6 +104,7 @@ impl<Q: Message + Default> MessageReader<Q> {
             corrupt_code,
             bound: Reservation::for_request(Arc::clone(&settings.bounds)),
             last_size: 0,
+            last_bound: 0,
             settings,
         })
     }
@@ -119,10 +128,13 @@ impl<Q> MessageReader<Q> {
         context: &mut Context<'_>,
     ) -> Poll<Result<Option<Bytes>, Status>> {
         self.body.release_frames();
+        self.bound.resize(0);
         let message = ready!(self.poll_encoded(context))?;
         if message.is_none() {
             // Otherwise, an upload of one large message would be free while its handler stores it.
-            self.body.charge(self.last_size)?;
+            // This can't fail, since the request is complete.
+            self.body.reservation.add(self.last_size);
+            self.bound.add(self.last_bound);
         }
         Poll::Ready(Ok(message))
     }
@@ -166,14 +178,15 @@ impl<Q> MessageReader<Q> {
     }
 
     /// Returns the size of a message's lists, maps and boxes, or zero if its bound is charged.
-    fn measure(&self, encoded: &[u8]) -> Result<usize, Status> {
+    fn measure(&mut self, encoded: &[u8]) -> Result<usize, Status> {
         let limit = self.settings.decoded_limit;
         let path = self.path.as_ref().map_or("", PathAndQuery::path);
         let bound = limit.upper_bound(path, Direction::Request, encoded.len());
         if bound <= limit.bytes.min(self.settings.largest_bound) && self.bound.resize(bound) {
+            self.last_bound = bound;
             return Ok(0);
         }
-        self.bound.resize(0);
+        self.last_bound = 0;
         limit.measure(path, Direction::Request, encoded, self.corrupt_code)
     }
 }

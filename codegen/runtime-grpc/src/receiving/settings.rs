@@ -111,7 +111,7 @@ macro_rules! message_setters {
         ///
         /// A request is charged for its received, decompressed and decoded bytes until its handler
         /// ends. A request stream is charged for one message at a time. While other requests hold
-        /// the budget, a message that needs more than 64 KiB fails with `UNAVAILABLE`.
+        /// the budget, a message that needs more than 64 KiB can fail with `UNAVAILABLE`.
         #[must_use]
         pub fn buffered_bytes(mut self, bytes: usize) -> Self {
             self.message_settings().set_budget(bytes);
@@ -121,7 +121,8 @@ macro_rules! message_setters {
         /// Sets how long a caller may pause while it sends a message, before the call fails with
         /// `DEADLINE_EXCEEDED`. The default is 30 seconds.
         ///
-        /// A request stream may stay quiet between its messages for any time.
+        /// A request stream may stay quiet between its messages for any time. REST and Connect
+        /// requests must also arrive within their layer's `body_timeout`.
         #[must_use]
         pub fn body_timeout(mut self, timeout: std::time::Duration) -> Self {
             self.message_settings().body_timeout = Some(timeout);

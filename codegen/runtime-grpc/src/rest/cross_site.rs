@@ -27,8 +27,8 @@ pub(super) fn is_forgeable(request: &Request<Body>, trusted: &TrustedOrigins) ->
     };
     tracing::warn!(
         origin = found.origin,
-        help = "if you trust the page, pass its origin to `trusted_origins`",
-        "refused a request from another site"
+        help = found.help("trusted_origins"),
+        "refused a cross-site request"
     );
     true
 }

@@ -103,9 +103,17 @@ impl<T> Drop for CancelOnDrop<T> {
         }
         self.call.cancel();
         let task = self.task.abort_handle();
+        let operation = self.call.method().operation;
         match tokio::runtime::Handle::try_current() {
             Ok(runtime) => drop(runtime.spawn(async move {
                 tokio::time::sleep(GRACE).await;
+                if !task.is_finished() {
+                    tracing::warn!(
+                        operation,
+                        "aborted a handler 10 seconds after its call was cancelled, so its work \
+                         may be half done"
+                    );
+                }
                 task.abort();
             })),
             Err(_) => task.abort(),

@@ -7,7 +7,8 @@ use super::problem::{MethodError, invalid_request, runtime_error};
 /// Every generated error enum implements `From<Interrupted>`, so that handlers can use `?`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Interrupted {
-    /// The caller has disconnected, or the call has already ended.
+    /// The caller has disconnected, the call has already ended, or its request stream has exceeded
+    /// one of the [server's](crate::Server) limits.
     Cancelled,
     /// A request message failed to decode or validate.
     InvalidMessage(String),

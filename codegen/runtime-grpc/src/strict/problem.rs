@@ -96,9 +96,12 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
 
 /// An error that does not come from the handler.
 pub(crate) fn runtime_error<E: MethodError>(code: &str, message: &str, outcome: Outcome) -> E {
+    let message = message.to_owned();
+    listed_error(code, ErrorFields { message, outcome, retryable: false, retry_after: None })
+}
+
+fn listed_error<E: MethodError>(code: &str, fields: ErrorFields) -> E {
     let code = E::METHOD.code(code);
-    let retryable = code.is_some_and(is_unavailable);
-    let fields = ErrorFields { message: message.to_owned(), outcome, retryable, retry_after: None };
     let error =
         code.and_then(|code| E::from_detail(code, fields.clone(), E::Detail::new(code, fields)));
     error.expect("the generator rejects methods that do not list TIMEOUT, CANCELLED and INTERNAL")
@@ -118,7 +121,11 @@ pub(super) fn unread_request<E: MethodError>(status: &Status, outcome: Outcome) 
         tonic::Code::DeadlineExceeded => "TIMEOUT",
         tonic::Code::Unavailable => {
             let listed = E::METHOD.codes.iter().find(|code| is_unavailable(code));
-            listed.map_or("INTERNAL", |code| code.name)
+            // A handler may already have stored a stream's earlier messages.
+            let retryable = listed.is_some() && outcome == Outcome::NothingChanged;
+            let message = status.message().to_owned();
+            let fields = ErrorFields { message, outcome, retryable, retry_after: None };
+            return listed_error(listed.map_or("INTERNAL", |code| code.name), fields);
         }
         _ => return invalid_request(status.message(), outcome),
     };

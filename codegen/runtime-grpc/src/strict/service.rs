@@ -36,10 +36,12 @@ pub trait Routes: Send + Sync + 'static {
 /// | Cause | Error |
 /// |---|---|
 /// | a message fails to decode or validate | `INVALID`, or else `INTERNAL` |
+/// | a stream's message exceeds a size limit | `INVALID`, or else `INTERNAL` |
 /// | a message [stalls](Self::body_timeout) | `TIMEOUT` |
 /// | the [memory budget](Self::buffered_bytes) is spent | the first code whose status is `UNAVAILABLE`, or else `INTERNAL` |
 ///
-/// If reading a request stream fails, that error replaces the handler's success.
+/// If reading a request stream fails, that error replaces the handler's success. A single message
+/// that exceeds a size limit gets a plain `OUT_OF_RANGE` status.
 #[derive(Debug)]
 pub struct Server<R> {
     routes: Arc<R>,

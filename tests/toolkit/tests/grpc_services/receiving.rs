@@ -101,6 +101,37 @@ async fn an_idle_stream_has_no_timeout_and_no_charge() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_complete_stream_is_not_refused_at_its_end() {
+    let service = service();
+    let (chunks, ending) = start(&service, "EchoAll");
+    chunks.send(frame(BUDGET / 2)).unwrap();
+    sleep(Duration::from_secs(1)).await;
+    let (other, _ending) = start(&service, "Echo");
+    other.send(frame(2 * BUDGET).slice(..BUDGET)).unwrap();
+    assert!(!has_room(&service).await);
+
+    drop(chunks);
+    assert_eq!(ending.await.unwrap(), Code::Ok);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_frame_with_unusable_flags_is_refused() {
+    for flags in [1, 2] {
+        let (chunks, ending) = start(&service(), "Echo");
+        chunks.send([&[flags], &frame(3)[1..]].concat().into()).unwrap();
+        drop(chunks);
+        assert_eq!(ending.await.unwrap(), Code::Internal, "{flags}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_message_that_inflates_past_the_limit_is_refused() {
+    let client = Client::new(service().max_decoding_message_size(10_000));
+    let result = client.send_compressed(CompressionEncoding::Gzip).echo(load(20_000)).await;
+    assert_eq!(result.unwrap_err().code(), Code::ResourceExhausted);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_message_may_be_slow_but_must_not_stall() {
     for method in ["Echo", "EchoAll"] {
         let (chunks, ending) = start(&service(), method);

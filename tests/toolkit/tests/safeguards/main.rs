@@ -14,6 +14,7 @@ mod manual;
 mod rows;
 mod safeguard;
 mod server;
+mod strict_refusals;
 mod table;
 mod trial;
 mod way;

@@ -14,6 +14,8 @@ const INTRODUCTION: &str = "\
 This table shows which safeguards protect a service, depending on how you serve it; \
 [Limits](limits.md) lists their settings.
 Each *yes* and **no** is tested over HTTP/1.1 and HTTP/2, unless its row names a version.
+The gRPC columns assume `grpc::server()` and `grpc::incoming`, as in a service from `init`.
+Except with `serve`, a shutdown has to await `wait_for_writes`.
 ";
 
 #[test]

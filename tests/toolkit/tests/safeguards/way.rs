@@ -1,7 +1,20 @@
 //! The ways of serving a contract, which are the table's columns.
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Way {
+/// Declares `Way` together with its list, so that no new way goes unprobed.
+macro_rules! ways {
+    ($($(#[$docs:meta])* $way:ident,)*) => {
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub(crate) enum Way {
+            $($(#[$docs])* $way,)*
+        }
+
+        impl Way {
+            pub(crate) const ALL: [Self; [$(Way::$way),*].len()] = [$(Self::$way),*];
+        }
+    };
+}
+
+ways! {
     /// An HTTP service under `counterpart::server::serve`.
     Serve,
     /// An HTTP service under `axum::serve`.
@@ -42,9 +55,6 @@ pub(crate) struct Target {
 }
 
 impl Way {
-    pub(crate) const ALL: [Self; 7] =
-        [Self::Serve, Self::Axum, Self::Grpc, Self::Strict, Self::Rest, Self::Connect, Self::Web];
-
     pub(crate) fn title(self) -> &'static str {
         match self {
             Self::Serve => "`serve`",

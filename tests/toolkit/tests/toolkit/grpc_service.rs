@@ -80,6 +80,7 @@ fn grpcurl_uses_a_new_service() {
     let metrics_url = server.read_line_after("metrics on http://").unwrap();
     let client = Grpcurl { program: &grpcurl, address: &address };
     insta::assert_snapshot!(client.session());
+    refuses_a_large_health_check(&client);
     assert!(scrape(&address).starts_with("HTTP/1.0 404"));
     let metrics = scrape(metrics_url.strip_suffix("/metrics").unwrap());
     assert!(metrics.contains(r#"status="NOT_FOUND",error="OrderNotFound"} 1"#), "{metrics}");
@@ -219,6 +220,14 @@ impl Grpcurl<'_> {
         };
         calls.map(print).join("\n")
     }
+}
+
+/// The health service needs no credentials, and the memory budget doesn't count its messages.
+fn refuses_a_large_health_check(client: &Grpcurl<'_>) {
+    let request = format!(r#"{{"service": "{}"}}"#, "a".repeat(16 << 10));
+    let output = client.command(Some(&request), "grpc.health.v1.Health/Check").output().unwrap();
+    let error = String::from_utf8(output.stderr).unwrap();
+    assert!(error.contains("Code: OutOfRange"), "{error}");
 }
 
 /// A watcher of the health learns of the shutdown, and its stream ends. Another open stream cannot

@@ -102,6 +102,8 @@ impl Server {
         // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = lifecycle.attach(grpc::server())
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
+            // Each call takes some memory outside the budget. A client queues any further calls.
+            .max_concurrent_streams(8192)
             .layer(metrics)
             .add_routes(self.routes);
         let serving = async {

@@ -36,7 +36,7 @@ pub(in crate::rest) fn negotiate(request: &Request<Body>, route: &Route) -> Prot
     if !is_connect {
         return if is_grpc(request.headers()) {
             wrong_method(plain_text("expected POST for gRPC"), "POST")
-        } else if !is_post || is_json(&media_type) || takes_upload(route) {
+        } else if !is_post || is_json(&media_type) || takes_upload_at_grpc_path(route) {
             Protocol::Rest
         } else {
             unsupported_media_type(plain_text("expected the media type `application/json`"))
@@ -90,7 +90,7 @@ fn is_json(media_type: &str) -> bool {
 }
 
 /// Returns true if a REST request for the gRPC path is an `HttpBody`, which has any media type.
-fn takes_upload(route: &Route) -> bool {
+fn takes_upload_at_grpc_path(route: &Route) -> bool {
     let is_at_grpc_path = route.template.capture(route.grpc_uri.path()).is_some();
     let body = route.body.as_ref().filter(|_| is_at_grpc_path);
     body.unwrap_or(&Part::Whole).is_raw(&route.method.input())

@@ -73,8 +73,8 @@ pub trait Routes: Send + Sync + 'static {
 /// your layers, so read their task-local values before the first `.await`.
 ///
 /// While a method has 1,000 abandoned writes, its new calls fail with `UNAVAILABLE` before their
-/// handlers start. An abandoned write that still runs after five minutes is cancelled with a
-/// warning.
+/// handlers start. An abandoned write gets five minutes, and five more whenever an older one of its
+/// method has finished meanwhile. It's then cancelled with a warning.
 ///
 /// These handlers are dropped at once instead:
 ///

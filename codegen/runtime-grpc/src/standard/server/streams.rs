@@ -133,8 +133,9 @@ impl<Q> Stream for Receiver<Q> {
 /// The sending half of a response stream. The stream ends when the handler returns.
 ///
 /// You can clone the `Sender` to send from other tasks, but only while the handler is running. To
-/// keep the stream open for them, await `closed()` in the handler. When the caller goes away, the
-/// handler is dropped. In the other tasks, `send` then fails and `closed()` completes.
+/// keep the stream open for them, await `closed()` in the handler. If the caller goes away after
+/// the stream has started, the handler is dropped. In the other tasks, `send` then fails and
+/// `closed()` completes.
 ///
 /// The server sends queued messages as soon as it can, so there is nothing to flush.
 #[derive(Debug)]
@@ -152,8 +153,8 @@ impl<R> Sender<R> {
         self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
     }
 
-    /// Waits for the call to end. Only other tasks need this, since the handler itself is dropped
-    /// when the caller goes away.
+    /// Waits for the call to end. Once the stream has started, only other tasks need this, since
+    /// the handler itself is dropped when the caller goes away.
     pub async fn closed(&self) {
         self.0.closed().await;
     }

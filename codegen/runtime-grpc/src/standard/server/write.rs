@@ -160,14 +160,13 @@ impl<R, E: MethodError> Drop for Running<R, E> {
 fn abandon<R: 'static, E: MethodError>(handler: Handler<R, E>) {
     let Ok(runtime) = Handle::try_current() else { return };
     let call = handler.call.0.clone();
-    let place = call.settings().backlogs.add(&call);
+    let mut place = call.settings().backlogs.add(&call);
 
     let task = async move {
-        if tokio::time::timeout(writes::GRACE, finish(&call, handler)).await.is_err() {
+        if place.finish(finish(&call, handler), tokio::time::sleep).await.is_none() {
             let (service, method) = (call.service(), call.method());
             tracing::warn!(service, method, help = writes::HELP, "{}", writes::CANCELLED);
         }
-        drop(place);
     };
     runtime.spawn(task.in_current_span());
 }

@@ -30,7 +30,7 @@ pub(crate) const UNARY_WRITES: Safeguard = Safeguard {
 };
 
 pub(crate) const UPLOADS: Safeguard = Safeguard {
-    name: "A write finishes once its upload or request stream has arrived",
+    name: "A write finishes once it has read its upload or request stream",
     probe: Probe::Parallel(|trial| Box::pin(uploads(trial))),
     cell: |way| match way {
         Serve | Axum | Grpc | Strict | Rest | Connect | Web => Holds,

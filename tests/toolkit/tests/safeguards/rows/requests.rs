@@ -97,7 +97,7 @@ async fn compression(trial: Trial) -> Verdict {
 }
 
 pub(crate) const DOT_SEGMENTS: Safeguard = Safeguard {
-    name: "A path parameter can't leave its directory",
+    name: "A path parameter can't have a `..` segment",
     probe: Probe::Parallel(|trial| Box::pin(dot_segments(trial))),
     cell: |way| match way {
         Serve | Axum => Holds,

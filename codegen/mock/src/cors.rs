@@ -77,8 +77,8 @@ impl Access {
         Some(response)
     }
 
-    /// Keeps the service from refusing an allowed origin's forms as cross-site requests. Its list of
-    /// trusted origins couldn't express `*` or every loopback address.
+    /// Keeps the service from refusing an allowed origin's forms as cross-site requests. Its list
+    /// of trusted origins couldn't express `*` or every loopback address.
     pub(crate) fn vouch_for(&self, request: &mut Request<Body>) {
         if let Self::Allowed(_) = self {
             request.headers_mut().insert("sec-fetch-site", HeaderValue::from_static("same-site"));

@@ -4,9 +4,9 @@
 //! a request covers its text, and the values that are decoded from it. Three rules keep the server
 //! useful while the budget is short:
 //!
-//! - A caller may always hold its [`ALLOWANCE`], so callers that stall do not starve small
-//!   requests. It's per connection if the server sees connections. Otherwise it's per request, and
-//!   since nothing limits their number, their allowances have a common limit.
+//! - A caller may still hold its [`ALLOWANCE`], so callers that stall do not starve small requests.
+//!   It's per connection if the server sees connections. Otherwise it's per request, and since
+//!   nothing limits their number, all but the tiniest share a second limit.
 //! - A message has room if the others leave any, so one that is larger than the whole budget still
 //!   passes. The message that has grown last can always grow further, so of several large ones, at
 //!   least one passes.
@@ -17,11 +17,17 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, LazyLock};
 
+/// The log message for a request that finds no room.
+pub const SPENT: &str = "refused a request: the memory budget is spent";
+
 /// The bytes that a caller may hold even if the budget is spent.
 pub const ALLOWANCE: usize = 64 << 10;
 
 /// The bytes that all requests together may hold as allowances, beyond a budget that's spent.
 const ALL_ALLOWANCES: usize = 1024 * ALLOWANCE;
+
+/// A request of this size always passes, since it takes less memory than its call does anyway.
+const TINY: usize = 4 << 10;
 
 /// The size of a budget that the application hasn't set.
 pub const DEFAULT_LIMIT: usize = 512 << 20;
@@ -163,7 +169,8 @@ impl Reservation {
         match &self.holder {
             Holder::Connection(usage) => _ = usage.held.fetch_sub(bytes, Relaxed),
             Holder::Request { budget, allowed } if allowed.load(Relaxed) > left => {
-                budget.allowances.fetch_sub(allowed.swap(left, Relaxed) - left, Relaxed);
+                let released = allowed.fetch_min(left, Relaxed).saturating_sub(left);
+                budget.allowances.fetch_sub(released, Relaxed);
             }
             Holder::Request { .. } => {}
         }
@@ -196,12 +203,12 @@ impl Reservation {
     }
 
     fn take_allowance(&self, more: usize) -> bool {
-        let fits = |held: &AtomicUsize| held.load(Relaxed).saturating_add(more) <= ALLOWANCE;
+        let fits = |held: &AtomicUsize, limit| held.load(Relaxed).saturating_add(more) <= limit;
         match &self.holder {
-            Holder::Connection(usage) => fits(&usage.held),
+            Holder::Connection(usage) => fits(&usage.held, ALLOWANCE),
             Holder::Request { budget, allowed } => {
-                let is_allowed =
-                    fits(&self.bytes) && budget.allowances.load(Relaxed) < ALL_ALLOWANCES;
+                let has_room = budget.allowances.load(Relaxed) < ALL_ALLOWANCES;
+                let is_allowed = fits(&self.bytes, if has_room { ALLOWANCE } else { TINY });
                 if is_allowed {
                     budget.allowances.fetch_add(more, Relaxed);
                     allowed.fetch_add(more, Relaxed);
@@ -249,9 +256,10 @@ mod tests {
         let _large = reserve(2 << 20).unwrap();
         let small: Vec<_> = (0..2000).map_while(|_| reserve(ALLOWANCE)).collect();
         assert_eq!(small.len(), 1024);
+        assert!(reserve(TINY).is_some() && reserve(TINY + 1).is_none());
 
         small[0].give_back(1);
-        assert!(reserve(1).is_some());
+        assert!(reserve(TINY + 1).is_some());
         drop(small);
         assert_eq!(budget.allowances.load(Relaxed), 0);
     }

@@ -106,7 +106,7 @@ pub struct InvalidOrigin(String);
 impl fmt::Display for InvalidOrigin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let expected = "a scheme and a host without wildcards, such as `https://app.example`";
-        write!(f, "invalid trusted origin `{}`: expected {expected}", self.0)
+        write!(f, "invalid trusted origin `{}`, which has no effect: expected {expected}", self.0)
     }
 }
 
@@ -146,6 +146,7 @@ impl<'r, H: Fn() -> I, I: Iterator<Item = (&'r str, &'r [u8])>> Request<'r, H> {
         let mut media_types = self.values("content-type").peekable();
         let has_other_type = media_types.peek().is_some() && !media_types.any(may_be_simple);
 
+        // A header such as `X-CSRF-Token` is a token too, although few contracts declare it.
         let has_token = self.values("authorization").any(|value| !is_automatic_scheme(value))
             || (self.headers)().any(|(name, _)| name.contains("csrf") || name.contains("xsrf"))
             || self.key_headers.iter().any(|name| self.values(name).next().is_some());
@@ -171,8 +172,8 @@ fn may_be_upstream(host: &str) -> bool {
     is_loopback(host) || !host.contains(['.', ':'])
 }
 
-/// Returns an address, or the last two labels of a name. Without a list of public suffixes, that
-/// takes some sites for one, but never one for two.
+/// Returns an address, or the last two labels of a name. This needs no list of public suffixes,
+/// and never splits a site, but all names under a suffix such as `co.uk` count as one.
 fn site_of(host: &str) -> &str {
     let second_dot = host.rmatch_indices('.').nth(1).filter(|_| !is_ipv4(host));
     second_dot.map_or(host, |(dot, _)| host.split_at(dot + 1).1)

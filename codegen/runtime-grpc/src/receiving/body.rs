@@ -6,7 +6,7 @@ use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
 use bytes::Bytes;
-use counterpart_core::guards::budget::Reservation;
+use counterpart_core::guards::budget::{Reservation, SPENT};
 use http_body::Body as _;
 use tokio::time::{Sleep, sleep};
 use tonic::Status;
@@ -107,6 +107,6 @@ pub(crate) fn too_slow() -> Status {
 
 #[cold]
 fn no_room() -> Status {
-    tracing::warn!(limit = "buffered_bytes", "refused a request: the memory budget is spent");
+    tracing::warn!(limit = "buffered_bytes", "{SPENT}");
     Status::unavailable("the server has no memory left for this request; try again later")
 }

@@ -111,7 +111,8 @@ macro_rules! message_setters {
         ///
         /// A request is charged for its received, decompressed and decoded bytes until its handler
         /// ends. A request stream is charged for one message at a time. While other requests hold
-        /// the budget, a message that needs more than 64 KiB can fail with `UNAVAILABLE`.
+        /// the budget, a message that needs more than 64 KiB can fail with `UNAVAILABLE`. So can
+        /// one over 4 KiB, once such smaller ones hold another 64 MiB.
         #[must_use]
         pub fn buffered_bytes(mut self, bytes: usize) -> Self {
             self.message_settings().set_budget(bytes);

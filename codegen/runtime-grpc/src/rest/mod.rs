@@ -212,6 +212,10 @@ impl RestLayer {
     /// credentials by itself. So the server refuses a `POST` from any other site that has them and
     /// needs no CORS preflight, because its media type is absent, `text/plain` or a form.
     ///
+    /// Over plain HTTP, browsers don't name the site, so the server compares the last two labels of
+    /// `Origin` with those of `Host` or `X-Forwarded-Host`. It can't do that for a loopback address
+    /// or a name without a dot.
+    ///
     /// To let the page read the response, you still need a CORS layer.
     #[must_use]
     pub fn trusted_origins(self, origins: impl IntoIterator<Item = impl AsRef<str>>) -> Self {

@@ -570,7 +570,7 @@ impl<'a> Pipeline<'a> {
             && let Some(error) = context.take_body_error()
             && is_final(&error, context.mode)
         {
-            tracing::warn!(%error, "the request body has failed, so the handler's success isn't sent");
+            tracing::warn!(%error, "the request body has failed, which overrides a success");
             return Err(receive::rejection(error).after_call());
         }
         outcome.unwrap_or_else(|panicked| Err(Rejection::from(panicked).after_call()))

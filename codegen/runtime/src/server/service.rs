@@ -256,8 +256,8 @@ impl<S> Service<S> {
     /// the last two labels of `Origin` with those of `Host` or `X-Forwarded-Host`. It can't do that
     /// for a loopback address or a name without a dot, so make your proxy keep the host.
     ///
-    /// A token or key header counts as proof of a preflight, so a proxy that adds one has to check
-    /// `Origin` itself.
+    /// A token, an API key or a header such as `X-CSRF-Token` counts as proof of a preflight, so a
+    /// proxy that adds one has to check `Origin` itself.
     ///
     /// An invalid origin is ignored with a warning.
     #[doc(alias = "csrf")]
@@ -655,7 +655,7 @@ impl Inner {
         let hidden = hidden_operation(&self.routes, self.surface.operations, parts);
         let Some(meant) = hidden.filter(|meant| meant.id != found.id) else { return Ok(()) };
         tracing::error!(
-            operation = meant.id,
+            path = meant.request.path,
             other_operation = found.id,
             help = "call `match_original_uri()` on the service",
             "axum's `nest` has stripped a part of the operation's path, so the request would run \

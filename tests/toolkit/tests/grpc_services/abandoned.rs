@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures_util::FutureExt as _;
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 
 use crate::generated::catalog::bank::{self, Client};
 use crate::generated::catalog::grpc::{self, Call, Code, Failure, Receiver, Sender, StatusError};
@@ -17,7 +17,7 @@ type Ending = Result<(), Failure<StatusError>>;
 
 /// The time between a handler's two steps.
 const PAUSE: Duration = Duration::from_secs(1);
-const CANCELLED: &str = "cancelled a handler five minutes after its caller had gone";
+const CANCELLED: &str = "may be half done";
 
 /// Every handler debits, waits, and credits.
 #[derive(Clone, Default)]
@@ -85,18 +85,6 @@ impl bank::Handlers for Bank {
 /// Starts a call in this process, and drops it once its handler waits.
 fn leave(call: impl Future) {
     assert!(tokio::task::unconstrained(call).now_or_never().is_none());
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_write_outlives_its_deadline_whose_error_is_on_time() {
-    let bank = Bank::default();
-    let start = Instant::now();
-    let error = bank.client().with_timeout(PAUSE / 10).transfer(entry("")).await.unwrap_err();
-    assert_eq!(error.code(), Code::DeadlineExceeded);
-    assert!(start.elapsed() <= PAUSE / 10);
-
-    sleep(PAUSE).await;
-    assert_eq!(bank.count("credit"), 1);
 }
 
 #[tokio::test(start_paused = true)]

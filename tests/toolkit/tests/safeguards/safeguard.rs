@@ -7,7 +7,7 @@ use crate::trial::{Expectation, Trial, Verdict};
 use crate::way::Way;
 
 /// `wait_for_writes` counts the whole process's handlers, so its probe must keep the others out.
-static PROCESS: RwLock<()> = RwLock::new(());
+pub(crate) static PROCESS: RwLock<()> = RwLock::new(());
 
 pub(crate) struct Safeguard {
     /// The row's heading in the manual.

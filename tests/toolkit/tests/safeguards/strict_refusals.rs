@@ -7,14 +7,20 @@ use crate::call::Operation::Write;
 use crate::call::{Call, Chunk};
 use crate::generated::protos::strict::client::Client;
 use crate::generated::protos::types::journal::Entry;
+use crate::safeguard::PROCESS;
 use crate::server::{Plan, Server, Settings};
 use crate::way::{Host, Target, Version, Way};
 
 const BUDGET: usize = 256 << 10;
 
 /// A stream's handler has begun, and may have stored the earlier messages.
-#[tokio::test]
-async fn a_strict_refusal_is_only_retryable_before_the_handler_begins() {
+#[test]
+fn a_strict_refusal_is_only_retryable_before_the_handler_begins() {
+    let _shared = PROCESS.read();
+    tokio::runtime::Runtime::new().unwrap().block_on(check_refusals());
+}
+
+async fn check_refusals() {
     let target = Target { way: Way::Strict, host: Host::Tonic, version: Version::Http2 };
     let server =
         Server::start(target, Settings { buffered_bytes: BUDGET, ..Settings::default() }).await;

@@ -174,8 +174,8 @@ impl Call {
     /// The client's method doesn't return until the headers arrive, so the client must send any
     /// messages that the handler needs without waiting for it to return.
     ///
-    /// Until then, the handler [outlives its caller](super::Server#when-a-caller-leaves), so a watch
-    /// also needs [`Self::cancel_when_abandoned`].
+    /// Until then, the handler [outlives its caller](super::Server#when-a-caller-leaves), so a
+    /// watch also needs [`Self::cancel_when_abandoned`].
     #[track_caller]
     pub fn delay_headers(&self) {
         let mut reply = self.reply();

@@ -24,8 +24,8 @@ use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
 
-/// Returns true if reading ends with this error. Only a client may skip an item that violates the
-/// contract.
+/// Returns true if reading ends with this error. Only a client or a webhook receiver may skip an
+/// item that violates the contract.
 pub(crate) fn is_final(error: &BodyError, mode: Mode) -> bool {
     mode.is_for_requests() || !matches!(error, BodyError::Decode(_))
 }

@@ -14,7 +14,7 @@ use crate::server::refusals::rejection::{Rejection, RejectionKind, RequestViolat
 use crate::server::refusals::response_text;
 use crate::server::surface::{Fault, ServiceError};
 use bytes::Bytes;
-use counterpart_core::guards::budget::{ALLOWANCE, Budget, Reservation};
+use counterpart_core::guards::budget::{ALLOWANCE, Budget, Reservation, SPENT};
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
 use http::{Extensions, HeaderMap, HeaderName, Method};
@@ -256,7 +256,7 @@ pub(crate) fn hold(reservation: Option<&Arc<Reservation>>, bytes: usize) -> Resu
 
 /// The rejection of a request for which other requests leave no memory.
 pub(crate) fn overloaded() -> Rejection {
-    tracing::warn!(target: LOG_TARGET, limit = "buffered_bytes", "refused a request: the memory budget is spent");
+    tracing::warn!(target: LOG_TARGET, limit = "buffered_bytes", "{SPENT}");
     Rejection::service(ServiceError::Overloaded, response_text::OVERLOADED)
 }
 

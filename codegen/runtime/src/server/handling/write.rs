@@ -2,11 +2,11 @@
 //!
 //! That happens in three ways:
 //!
-//! | Event | Noticed by | The handler runs on | Time limit |
+//! | Event | Noticed by | The handler runs on | Cancelled if it hangs |
 //! |---|---|---|---|
-//! | The service's future is dropped | `../running.rs` | a task of its own | Five minutes |
-//! | The deadline passes | [`Write::finish`] | a task of its own | Five minutes |
-//! | A caller of `serve` leaves | `../serving/work.rs` | a task with all layers | None |
+//! | The service's future is dropped | `../running.rs` | a task of its own | Yes |
+//! | The deadline passes | [`Write::finish`] | a task of its own | Yes |
+//! | A caller of `serve` leaves | `../serving/work.rs` | a task with all layers | No |
 //!
 //! In each case, it counts toward its operation's backlog.
 
@@ -187,6 +187,10 @@ impl<'c> Write<'c> {
 impl Drop for Write<'_> {
     fn drop(&mut self) {
         self.context.write.is_running.store(false, Relaxed);
+        #[cfg(feature = "serve")]
+        if let Some(place) = self.abandoned.take() {
+            crate::server::serving::departure::keep(place);
+        }
     }
 }
 

@@ -23,15 +23,18 @@ pub(crate) fn hidden_operation(
 
     // The document may omit the outer prefixes, such as `/api` in `/api/admin`.
     loop {
-        let found = match routes.find(parts.method.as_str(), path, query) {
-            Found::OtherMethods(allowed) => routes.find(allowed.first()?, path, query),
-            found => found,
+        let if_spelled_out = |found| {
+            let Found::Operation(index, _) = found else { return None };
+            operations.get(index).filter(|operation| spells_out(operation.request.path, prefix))
         };
-        if let Found::Operation(index, _) = found
-            && let Some(operation) = operations.get(index)
-            && spells_out(operation.request.path, prefix)
-        {
-            return Some(operation);
+        let hidden = match routes.find(parts.method.as_str(), path, query) {
+            Found::OtherMethods(allowed) => {
+                allowed.iter().find_map(|method| if_spelled_out(routes.find(method, path, query)))
+            }
+            found => if_spelled_out(found),
+        };
+        if hidden.is_some() {
+            return hidden;
         }
         prefix = without_first_segment(prefix)?;
         path = without_first_segment(path)?;

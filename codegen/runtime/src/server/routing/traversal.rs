@@ -37,7 +37,7 @@ impl TraversalCheck {
     pub(crate) fn apply(self, path: &str, fields: &mut Fields) {
         match self {
             Self::Never => {}
-            Self::ForDots if memchr::memchr2(b'.', b'%', path.as_bytes()).is_none() => {}
+            Self::ForDots if memchr::memchr3(b'.', b'%', b'\\', path.as_bytes()).is_none() => {}
             Self::ForDots | Self::Always => add_faults(fields),
         }
     }

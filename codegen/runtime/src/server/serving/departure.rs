@@ -4,6 +4,7 @@
 //! between the two, and a task-local value passes through them at no cost to other requests.
 
 use super::connection::OpenRequest;
+use counterpart_core::guards::writes::Abandoned;
 use std::cell::Cell;
 use std::future::poll_fn;
 use std::pin::Pin;
@@ -11,6 +12,7 @@ use std::task::Poll;
 
 tokio::task_local! {
     static REACTION: Cell<Option<Reaction>>;
+    static PLACE: Cell<Option<Abandoned>>;
 }
 
 /// What a service has decided for a request whose caller has left.
@@ -30,6 +32,12 @@ pub(crate) fn react(reaction: Reaction) {
     let _ = REACTION.try_with(|own| own.set(Some(reaction)));
 }
 
+/// Keeps a handler's place in its backlog until the layers around it have ended too, since the
+/// server's own limits no longer count the request.
+pub(crate) fn keep(place: Abandoned) {
+    let _ = PLACE.try_with(|own| own.set(Some(place)));
+}
+
 /// Runs the rest of a request whose caller has left. Returns `None` if its service cancels it.
 pub(super) async fn finish<F: Future + Unpin>(
     mut rest: F,
@@ -44,5 +52,5 @@ pub(super) async fn finish<F: Future + Unpin>(
             }
             (polled, _) => polled.map(Some),
         });
-    REACTION.scope(Cell::new(None), polling).await
+    PLACE.scope(Cell::new(None), REACTION.scope(Cell::new(None), polling)).await
 }

@@ -33,7 +33,9 @@ request! {
 }
 
 request! {
-    pub struct Json: GET "/json/{name}" { pub name: String = path("name").content("application/json") => required string, }
+    pub struct Json: GET "/json/{name}" {
+        pub name: String = path("name").content("application/json") => required string,
+    }
 }
 
 static SURFACE: Surface = Surface {
@@ -93,7 +95,8 @@ async fn a_value_that_leaves_its_directory_is_rejected() {
     )
     .await;
     check(400, &["/scopes/a/..", "/labels/...", "/lists/a,..", "/lists/a,..%2Fb"]).await;
-    check(400, &["/json/%22..%22", "/json/%22%5Cu002e%5Cu002e%22"]).await;
+    check(400, &["/json/%22..%22", "/json/%22%5Cu002e%5Cu002e%22", r#"/json/"\u002e\u002e""#])
+        .await;
 }
 
 #[tokio::test]

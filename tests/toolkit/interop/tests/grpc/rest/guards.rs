@@ -213,21 +213,6 @@ async fn deep_nesting_is_an_error_of_the_caller() {
 }
 
 #[tokio::test]
-async fn an_upload_from_another_site_needs_a_preflight() {
-    let bindings = counterpart_grpc::rest_bindings! {
-        FILE_DESCRIPTOR_SET;
-        "POST" "/upload" => "/library.v1.Library/WriteFile" body "content",
-    };
-    let mut server = RestLayer::new(bindings).layer(library::service(Library));
-    for (media_type, status) in [("image/png", 200), ("text/plain", 403)] {
-        let upload = Request::post("/upload").header("content-type", media_type);
-        let upload = upload.header("cookie", "a=b").header("sec-fetch-site", "cross-site");
-        let response = server.call(upload.body(text("notes")).unwrap()).await.unwrap();
-        assert_eq!(response.status(), status, "{media_type}");
-    }
-}
-
-#[tokio::test]
 async fn a_misspelled_value_does_not_erase_a_field() {
     let patch = |body| {
         outcome(library::service(Library), request("PATCH", "/v1/shelves/1/books/2", text(body)))
@@ -297,17 +282,6 @@ async fn metadata_of_a_handler_can_get_a_prefix() {
     assert_eq!(head.headers["grpc-metadata-shelf"], "first");
     assert_eq!(head.headers["trailer"], "grpc-trailer-copies");
     assert_eq!(body.collect().await.unwrap().trailers().unwrap()["grpc-trailer-copies"], "2");
-}
-
-#[tokio::test]
-async fn a_download_that_fails_is_cut_off() {
-    let response = call(
-        library::service(Library),
-        request("GET", "/v1/files/a/damaged:download", Body::empty()),
-    )
-    .await;
-    assert_eq!(response.status(), 200);
-    assert_eq!(response.into_body().collect().await.unwrap_err().message(), "the file is damaged");
 }
 
 #[tokio::test]

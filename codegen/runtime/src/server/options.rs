@@ -40,8 +40,8 @@ pub struct Options {
     /// `serve`, whose `ConnectionLimits::buffered_bytes` applies instead.
     ///
     /// A request is charged until its handler ends, and a line or event stream for one item at a
-    /// time. While the budget is exhausted, requests that need more than 64 KiB get a 503, and so
-    /// do all but the tiniest once smaller ones hold another 64 MiB.
+    /// time. While the budget is exhausted, requests that need more than 64 KiB get a 503. A body
+    /// that announces at most that size isn't counted, only the values that are decoded from it.
     ///
     /// `None` means 512 MiB, shared with the other HTTP and gRPC services in the process.
     pub buffered_bytes: Option<usize>,

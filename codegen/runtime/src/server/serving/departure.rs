@@ -12,6 +12,7 @@ use std::task::Poll;
 
 tokio::task_local! {
     static REACTION: Cell<Option<Reaction>>;
+    /// It's never read. Storing a place here only delays its drop.
     static PLACE: Cell<Option<Abandoned>>;
 }
 

@@ -185,20 +185,20 @@ pub use strict::{client, server};
 /// messages that contain stored state.
 pub const MAX_MESSAGE_SIZE: usize = 64 << 20;
 
-/// The HTTP/2 stream window: how many unread bytes a peer may send on one stream. Use it together
-/// with [`CONNECTION_WINDOW`].
+/// A server's HTTP/2 stream window: how many unread bytes a client may send on one stream. Use it
+/// together with [`CONNECTION_WINDOW`].
 ///
-/// `grpc::server()`, `grpc::endpoint()` and `grpc::connect()` size their windows so that a slow
-/// reader applies backpressure to the sender. With tonic's defaults, a reader that falls a few
-/// thousand small messages behind loses its whole connection.
-///
-/// A stream transfers at most one window per round trip, or 2.5 MiB/s at a round-trip time of 100
-/// ms. For large transfers over long distances, raise `initial_stream_window_size` on the builder.
-pub const STREAM_WINDOW: u32 = 256 << 10;
+/// `grpc::server()` has this window, and `grpc::endpoint()` and `grpc::connect()` have twice as
+/// much, as in tonic. A stream transfers at most one window per round trip, so an upload reaches 10
+/// MiB/s at 100 ms. For longer distances, raise `initial_stream_window_size` on the builder.
+pub const STREAM_WINDOW: u32 = 1 << 20;
 
 /// The largest flow-control window that HTTP/2 allows for a connection.
 ///
+/// With tonic's smaller default, a paused reader stalls the connection's other calls, and a reader
+/// that falls a few thousand small messages behind loses the connection.
+///
 /// h2 counts each unread frame as at least 256 bytes, and closes the connection if the total
 /// exceeds half of this window. The smallest message is 5 bytes long, so a full [`STREAM_WINDOW`]
-/// counts as at most 13 MB, which leaves room for 80 such streams.
+/// counts as at most 54 MB. That leaves room for 20 such streams on a server, and 10 on a client.
 pub const CONNECTION_WINDOW: u32 = (1 << 31) - 1;

@@ -4,6 +4,10 @@
 pub use self::channel::{ConnectError, connect, endpoint};
 use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 
+/// A client's HTTP/2 stream window, which is tonic's default.
+#[cfg(feature = "client")]
+const CLIENT_WINDOW: u32 = 2 * STREAM_WINDOW;
+
 /// How many calls a connection may cancel before the server has started them. Beyond that, h2
 /// suspects a rapid reset attack, and closes the connection with all of its other calls. A busy
 /// server exceeds h2's default of 20 with ordinary timeouts.
@@ -39,7 +43,7 @@ mod channel {
 
     use tonic::transport::{Channel, Endpoint};
 
-    use super::{CONNECTION_WINDOW, STREAM_WINDOW};
+    use super::{CLIENT_WINDOW, CONNECTION_WINDOW};
 
     /// The limit for connecting, and again for the TLS handshake. It's gRPC's usual one.
     const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -59,7 +63,7 @@ mod channel {
             .map_err(|cause| ConnectError::new("cannot connect to the server", cause))
     }
 
-    /// Returns a tonic channel builder configured with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
+    /// Returns a tonic channel builder configured with [`CONNECTION_WINDOW`].
     ///
     /// With tonic's defaults, the connection is dropped if the client falls behind on many small
     /// messages. `https://` URLs require the `tls` feature, and use the system's root certificates.
@@ -102,7 +106,7 @@ mod channel {
         Ok(endpoint
             .connect_timeout(CONNECT_TIMEOUT)
             .http2_keep_alive_interval(PING_INTERVAL)
-            .initial_stream_window_size(STREAM_WINDOW)
+            .initial_stream_window_size(CLIENT_WINDOW)
             .initial_connection_window_size(CONNECTION_WINDOW))
     }
 

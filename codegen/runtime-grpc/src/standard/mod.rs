@@ -38,13 +38,13 @@ pub use tonic::metadata::MetadataMap;
 pub use tonic::transport::Channel;
 pub use tonic::{self, Code, IntoRequest, IntoStreamingRequest, Request, Response, Status};
 
-pub use self::client::{CallError, Messages, Transport};
+pub use self::client::{CallError, Messages, Transport, try_request};
 #[cfg(feature = "server")]
 pub use self::connection::server;
 #[cfg(feature = "client")]
 pub use self::connection::{ConnectError, connect, endpoint};
 pub use self::error::{MethodError, Problem, StatusError, details};
-pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Sender, Server};
+pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Responses, Sender, Server};
 #[cfg(feature = "server")]
 pub use self::server::{unfinished_writes, wait_for_writes};
 #[cfg(feature = "server")]

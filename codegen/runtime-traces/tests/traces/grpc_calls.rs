@@ -6,7 +6,9 @@ use std::time::Duration;
 use counterpart_grpc::standard::__private::{
     Client, Exchange, MessageSizes, ResponseFuture, Routes,
 };
-use counterpart_grpc::standard::{Call, Failure, Messages, Request, Sender, Server, StatusError};
+use counterpart_grpc::standard::{
+    Call, Failure, Messages, Request, Responses, Server, StatusError,
+};
 use counterpart_grpc::{Inbound, Outcome, method};
 use counterpart_test_support::collector::Span;
 use plugin::operations::OutputsError;
@@ -41,8 +43,9 @@ async fn echo(text: String) -> Result<String, Failure<StatusError>> {
 async fn greet_and_echo(
     _: Call,
     text: String,
-    responses: Sender<String>,
+    responses: Responses<'_, String>,
 ) -> Result<(), Failure<StatusError>> {
+    let responses = responses.open();
     responses.send("hello".to_owned()).await?;
     responses.send(echo(text).await?).await?;
     Ok(())

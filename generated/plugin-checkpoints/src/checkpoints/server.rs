@@ -33,7 +33,7 @@ pub trait Handlers: Send + Sync + 'static {
         &self,
         call: grpc::Call,
         request: types::provider::checkpoints::v1::WatchRequest,
-        responses: grpc::Sender<types::provider::checkpoints::v1::WatchResponse>,
+        responses: grpc::Responses<'_, types::provider::checkpoints::v1::WatchResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<WatchError>>> + Send;
 
     /// Reports that a checkpoint is stored durably, or that it cannot be stored.
@@ -75,7 +75,7 @@ pub trait PartialHandlers: Send + Sync + 'static {
         &self,
         call: grpc::Call,
         request: types::provider::checkpoints::v1::WatchRequest,
-        responses: grpc::Sender<types::provider::checkpoints::v1::WatchResponse>,
+        responses: grpc::Responses<'_, types::provider::checkpoints::v1::WatchResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<WatchError>>> + Send {
         grpc::__private::unimplemented((call, request, responses))
     }
@@ -111,7 +111,7 @@ impl<H: PartialHandlers> Handlers for H {
         &self,
         call: grpc::Call,
         request: types::provider::checkpoints::v1::WatchRequest,
-        responses: grpc::Sender<types::provider::checkpoints::v1::WatchResponse>,
+        responses: grpc::Responses<'_, types::provider::checkpoints::v1::WatchResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<WatchError>>> + Send {
         PartialHandlers::watch(self, call, request, responses)
     }
@@ -145,7 +145,7 @@ impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
         &self,
         call: grpc::Call,
         request: types::provider::checkpoints::v1::WatchRequest,
-        responses: grpc::Sender<types::provider::checkpoints::v1::WatchResponse>,
+        responses: grpc::Responses<'_, types::provider::checkpoints::v1::WatchResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<WatchError>>> + Send {
         Handlers::watch(&**self, call, request, responses)
     }

@@ -50,7 +50,7 @@ pub trait Handlers: Send + Sync + 'static {
         &self,
         call: grpc::Call,
         request: types::authzed::api::v1::ReadRequest,
-        responses: grpc::Sender<types::authzed::api::v1::ReadResponse>,
+        responses: grpc::Responses<'_, types::authzed::api::v1::ReadResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<ReadRelationshipsError>>> + Send;
 }
 
@@ -89,7 +89,7 @@ pub trait PartialHandlers: Send + Sync + 'static {
         &self,
         call: grpc::Call,
         request: types::authzed::api::v1::ReadRequest,
-        responses: grpc::Sender<types::authzed::api::v1::ReadResponse>,
+        responses: grpc::Responses<'_, types::authzed::api::v1::ReadResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<ReadRelationshipsError>>> + Send {
         grpc::__private::unimplemented((call, request, responses))
     }
@@ -123,7 +123,7 @@ impl<H: PartialHandlers> Handlers for H {
         &self,
         call: grpc::Call,
         request: types::authzed::api::v1::ReadRequest,
-        responses: grpc::Sender<types::authzed::api::v1::ReadResponse>,
+        responses: grpc::Responses<'_, types::authzed::api::v1::ReadResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<ReadRelationshipsError>>> + Send {
         PartialHandlers::read_relationships(self, call, request, responses)
     }
@@ -157,7 +157,7 @@ impl<H: Handlers> Handlers for ::std::sync::Arc<H> {
         &self,
         call: grpc::Call,
         request: types::authzed::api::v1::ReadRequest,
-        responses: grpc::Sender<types::authzed::api::v1::ReadResponse>,
+        responses: grpc::Responses<'_, types::authzed::api::v1::ReadResponse>,
     ) -> impl Future<Output = Result<(), grpc::Failure<ReadRelationshipsError>>> + Send {
         Handlers::read_relationships(&**self, call, request, responses)
     }

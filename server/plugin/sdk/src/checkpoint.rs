@@ -7,9 +7,9 @@ use counterpart_grpc::{Call, Outcome};
 use plugin::problem::Internal;
 use plugin::types::{CallContext, ProviderState};
 use plugin_checkpoints::checkpoints::{AcknowledgeError, DrainError, Handlers, WatchError};
-use plugin_checkpoints::grpc::{self, Failure};
+use plugin_checkpoints::grpc::{self, Failure, Interrupted};
 use plugin_checkpoints::types::provider::checkpoints::v1 as wire;
-use tokio::sync::oneshot;
+use tokio::sync::{mpsc, oneshot};
 use tonic::service::Interceptor;
 use tonic::{Request, Status};
 
@@ -103,9 +103,9 @@ pub(crate) struct Relay {
 
 #[derive(Default)]
 struct Exchange {
-    /// The latest stream, even if it is closed: a host that is gone differs from one without
-    /// checkpoints.
-    host: Option<grpc::Sender<wire::WatchResponse>>,
+    /// Leads to the latest stream, even if it is closed: a host that is gone differs from one
+    /// without checkpoints.
+    host: Option<mpsc::Sender<wire::WatchResponse>>,
     last_id: u64,
     unacknowledged: HashMap<u64, oneshot::Sender<Option<String>>>,
 }
@@ -150,14 +150,28 @@ impl Handlers for Relay {
         &self,
         _: grpc::Call,
         _: wire::WatchRequest,
-        responses: grpc::Sender<wire::WatchResponse>,
+        responses: grpc::Responses<'_, wire::WatchResponse>,
     ) -> Result<(), Failure<WatchError>> {
         let _attending = self.shutdown.attend();
-        lock(&self.exchange).host = Some(responses.clone());
+        let (host, mut checkpoints) = mpsc::channel(1);
+        lock(&self.exchange).host = Some(host);
+        let responses = responses.open();
         responses.send(wire::WatchResponse::default()).await?;
-        self.shutdown.clone().started().await;
-        self.shutdown.idle().await;
-        Ok(())
+
+        let forwarding = async {
+            while let Some(checkpoint) = checkpoints.recv().await {
+                responses.send(checkpoint).await?;
+            }
+            Ok::<(), Interrupted>(())
+        };
+        let shutdown = async {
+            self.shutdown.clone().started().await;
+            self.shutdown.idle().await;
+        };
+        tokio::select! {
+            Err(interrupted) = forwarding => Err(interrupted.into()),
+            () = shutdown => Ok(()),
+        }
     }
 
     async fn acknowledge(

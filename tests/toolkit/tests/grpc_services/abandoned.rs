@@ -7,7 +7,9 @@ use futures_util::FutureExt as _;
 use tokio::time::sleep;
 
 use crate::generated::catalog::bank::{self, Client};
-use crate::generated::catalog::grpc::{self, Call, Code, Failure, Receiver, Sender, StatusError};
+use crate::generated::catalog::grpc::{
+    self, Call, Code, Failure, Receiver, Responses, StatusError,
+};
 use crate::generated::catalog::types::catalog::Entry;
 use crate::logs::Logs;
 use crate::retries::entry;
@@ -62,22 +64,26 @@ impl bank::Handlers for Bank {
         self.transfer(call, entry).await
     }
 
-    async fn settle(&self, call: Call, mut entries: Receiver<Entry>, _: Sender<Entry>) -> Ending {
+    async fn settle(
+        &self,
+        call: Call,
+        mut entries: Receiver<Entry>,
+        replies: Responses<'_, Entry>,
+    ) -> Ending {
         let entry = entries.message().await?.unwrap_or_default();
-        if entry.text != "first wait" {
-            call.delay_headers();
-        }
         if entry.text != "unread end" {
             entries.message().await?;
         }
-        if entry.text == "headers" {
-            call.send_headers();
+        if entry.text == "open late" {
+            self.transfer(call.clone(), entry.clone()).await?;
+        }
+        if entry.text.starts_with("open") {
+            replies.open();
         }
         self.transfer(call, entry).await.map(drop)
     }
 
-    async fn audit(&self, call: Call, entry: Entry, _: Sender<Entry>) -> Ending {
-        call.delay_headers();
+    async fn audit(&self, call: Call, entry: Entry, _: Responses<'_, Entry>) -> Ending {
         self.transfer(call, entry).await.map(drop)
     }
 }
@@ -118,7 +124,7 @@ async fn an_abandoned_write_has_five_minutes() {
 
 #[tokio::test(start_paused = true)]
 async fn a_response_stream_is_a_write_from_the_end_of_its_request_until_it_starts() {
-    for (text, credits) in [("", 2), ("first wait", 0), ("headers", 0), ("unread end", 0)] {
+    for (text, credits) in [("", 2), ("open", 0), ("unread end", 0)] {
         let bank = Bank::default();
         let entries = || tokio_stream::once(entry(text));
         let disconnecting = bank.client();
@@ -129,6 +135,29 @@ async fn a_response_stream_is_a_write_from_the_end_of_its_request_until_it_start
         assert_eq!((bank.count("debit"), bank.count("credit")), (2, credits), "{text}");
         drop(expiring);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_caller_can_drop_a_response_stream_that_opens_last() {
+    let bank = Bank::default();
+    bank.client().settle(tokio_stream::once(entry(""))).await.unwrap();
+    assert_eq!(bank.count("credit"), 1);
+
+    let failed = bank.client().settle(tokio_stream::once(entry("fail"))).await;
+    assert_eq!(failed.unwrap_err().code(), Code::Internal);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_abandoned_write_is_dropped_at_its_first_wait_after_it_opens() {
+    let bank = Bank::default();
+    let client = bank.client();
+    drop(
+        tokio::time::timeout(PAUSE / 10, client.settle(tokio_stream::once(entry("open late"))))
+            .await,
+    );
+
+    sleep(10 * PAUSE).await;
+    assert_eq!((bank.count("debit"), bank.count("credit")), (2, 1));
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,6 +1,6 @@
 //! What callers and logs see of an error that a handler got from another call.
 
-use crate::generated::services::grpc::{self, Call, CallError, Code, Failure, Sender, Status};
+use crate::generated::services::grpc::{self, Call, CallError, Code, Failure, Responses, Status};
 use crate::generated::services::shop::{self, GetError, ListError};
 use crate::generated::services::types::shop::v1::Item;
 use http::uri::PathAndQuery;
@@ -28,9 +28,9 @@ impl shop::PartialHandlers for Backend {
         &self,
         _: Call,
         request: Item,
-        responses: Sender<Item>,
+        responses: Responses<'_, Item>,
     ) -> Result<(), Failure<ListError>> {
-        responses.send(Item::default()).await?;
+        responses.open().send(Item::default()).await?;
         let mut closed = Status::failed_precondition("the shop is closed");
         if request.name != "no trailers" {
             *closed.metadata_mut() = refusal().metadata().clone();

@@ -19,12 +19,12 @@ use crate::shop::{Shop, connect, item, serve};
 /// frame.
 const SMALLEST_FRAME: Bytes = Bytes::from_static(&[0; 5]);
 
-/// More of them than the window of a stream admits.
-const FRAMES: usize = 60_000;
+/// How many of them follow once the reader has resumed.
+const LATER_FRAMES: usize = 1000;
 
-/// Sends frames until the window of the stream is used up. Returns their number.
-async fn fill_window(stream: &mut h2::SendStream<Bytes>) -> usize {
-    let fitting = STREAM_WINDOW as usize / SMALLEST_FRAME.len() - 10;
+/// Sends frames until a stream window of this size is used up. Returns their number.
+async fn fill_window(stream: &mut h2::SendStream<Bytes>, window: u32) -> usize {
+    let fitting = window as usize / SMALLEST_FRAME.len() - 10;
     send_frames(stream, fitting).await;
     fitting
 }
@@ -52,13 +52,13 @@ async fn a_slow_handler_makes_the_caller_wait() {
     requests.send_data(Bytes::from_static(b"\0\0\0\0\x06\x0a\x04wait"), false).unwrap();
     eventually("the handler stops reading", async || shop.messages() == 1).await;
 
-    let sent = fill_window(&mut requests).await;
+    let sent = fill_window(&mut requests, STREAM_WINDOW).await;
     ping.ping(h2::Ping::opaque()).await.expect("the server keeps the connection");
     shop.0.resume.notify_one();
-    send_frames(&mut requests, FRAMES - sent).await;
+    send_frames(&mut requests, LATER_FRAMES).await;
     requests.send_data(Bytes::new(), true).unwrap();
     response.await.unwrap();
-    assert_eq!((shop.complete(), shop.messages()), (1, FRAMES + 1));
+    assert_eq!((shop.complete(), shop.messages()), (1, 1 + sent + LATER_FRAMES));
 }
 
 #[tokio::test]
@@ -75,13 +75,13 @@ async fn a_slow_caller_makes_the_server_wait() {
     let mut responses = respond.send_response(http::Response::new(()), false).unwrap();
     let messages = calling.await.unwrap();
 
-    let sent = fill_window(&mut responses).await;
+    let sent = fill_window(&mut responses, 2 * STREAM_WINDOW).await;
     ping.ping(h2::Ping::opaque()).await.expect("the client keeps the connection");
     let reading = tokio::spawn(messages.map(Result::unwrap).fold(0, |count, _| count + 1));
-    send_frames(&mut responses, FRAMES - sent).await;
+    send_frames(&mut responses, LATER_FRAMES).await;
     let ok = [(http::HeaderName::from_static("grpc-status"), http::HeaderValue::from_static("0"))];
     responses.send_trailers(ok.into_iter().collect()).unwrap();
-    assert_eq!(reading.await.unwrap(), FRAMES);
+    assert_eq!(reading.await.unwrap(), sent + LATER_FRAMES);
 }
 
 #[tokio::test]

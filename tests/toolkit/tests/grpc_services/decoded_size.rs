@@ -1,7 +1,9 @@
 //! A message that would take too much memory is refused before it is decoded.
 
 use crate::generated::sizes::grpc::tonic::codegen::{Service as _, http};
-use crate::generated::sizes::grpc::{Call, Code, Failure, Receiver, Sender, Status, StatusError};
+use crate::generated::sizes::grpc::{
+    Call, Code, Failure, Receiver, Responses, Status, StatusError,
+};
 use crate::generated::sizes::types::sizes::{Load, Wide, load};
 use crate::generated::sizes::{clash, mirror};
 use prost::Message;
@@ -20,8 +22,9 @@ impl mirror::Handlers for Mirror {
         &self,
         _: Call,
         mut requests: Receiver<Load>,
-        responses: Sender<Load>,
+        responses: Responses<'_, Load>,
     ) -> Result<(), Failure<StatusError>> {
+        let responses = responses.open();
         while let Some(load) = requests.message().await? {
             responses.send(load).await?;
         }

@@ -9,6 +9,7 @@ mod connections;
 mod coverage;
 mod decoded_size;
 mod desk;
+mod error_mapping;
 mod errors;
 mod generated;
 #[cfg(feature = "full")]

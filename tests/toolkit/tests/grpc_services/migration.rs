@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use tokio::task::yield_now;
 
-use crate::generated::catalog::grpc::{Call, Code, Failure, Sender, Status, StatusError};
+use crate::generated::catalog::grpc::{Call, Code, Failure, Responses, Status, StatusError};
 use crate::generated::catalog::journal::{self, Client};
 use crate::generated::catalog::types::catalog::Entry;
 use crate::logs::Logs;
@@ -28,19 +28,24 @@ impl journal::PartialHandlers for Migrated {
         &self,
         call: Call,
         request: Entry,
-        _entries: Sender<Entry>,
+        entries: Responses<'_, Entry>,
     ) -> Result<(), Failure<StatusError>> {
-        if request.text != "late" {
-            call.delay_headers();
-        }
         yield_now().await;
         if request.text == "missing" {
             return Err(Status::not_found("no such feed").into());
         }
 
-        call.edit_headers(|headers| headers.insert("revision", 7.into()));
-        call.edit_headers(|headers| headers.insert("shard", 1.into()));
-        call.send_headers();
+        let set_headers = || {
+            call.edit_headers(|headers| headers.insert("revision", 7.into()));
+            call.edit_headers(|headers| headers.insert("shard", 1.into()));
+        };
+        if request.text == "late" {
+            entries.open();
+            set_headers();
+        } else {
+            set_headers();
+            entries.open();
+        }
         match request.text.as_str() {
             "quiet" => std::future::pending().await,
             "broken" => Err(Status::aborted("the feed broke").into()),
@@ -50,7 +55,7 @@ impl journal::PartialHandlers for Migrated {
 }
 
 #[tokio::test]
-async fn a_handler_can_check_then_send_headers_then_wait() {
+async fn a_handler_can_check_then_open_then_wait() {
     let logs = Logs::capture();
     let client = Client::new(journal::service(Migrated));
     assert_eq!(client.watch(entry("missing")).await.unwrap_err().code(), Code::NotFound);

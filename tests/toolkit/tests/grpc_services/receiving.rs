@@ -13,7 +13,7 @@ use tokio::time::{Instant, sleep};
 use tower_service::Service as _;
 
 use crate::generated::sizes::grpc::{
-    self, Call, Code, CompressionEncoding, Failure, Receiver, Sender, Status, StatusError,
+    self, Call, Code, CompressionEncoding, Failure, Receiver, Responses, Status, StatusError,
 };
 use crate::generated::sizes::mirror::{self, Client};
 use crate::generated::sizes::types::sizes::Load;
@@ -36,8 +36,9 @@ impl mirror::Handlers for Sink {
         &self,
         _: Call,
         mut requests: Receiver<Load>,
-        _: Sender<Load>,
+        responses: Responses<'_, Load>,
     ) -> Result<(), Failure<StatusError>> {
+        responses.open();
         while requests.message().await?.is_some() {}
         drop(requests);
         sleep(MINUTE).await;

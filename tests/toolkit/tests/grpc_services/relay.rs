@@ -25,8 +25,9 @@ impl journal::PartialHandlers for Journal {
         &self,
         call: grpc::Call,
         script: Entry,
-        entries: grpc::Sender<Entry>,
+        entries: grpc::Responses<'_, Entry>,
     ) -> Result<(), grpc::Failure<WatchError>> {
+        let entries = entries.open();
         for step in script.text.split(',') {
             let text = match (step, step.parse()) {
                 (_, Ok(seconds)) => {

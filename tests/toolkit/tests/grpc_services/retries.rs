@@ -8,7 +8,7 @@ use tokio::time::Instant;
 use crate::generated::catalog::documented_error;
 use crate::generated::catalog::grpc::upstream::Retries;
 use crate::generated::catalog::grpc::{
-    self, Call, Code, Failure, Problem, Receiver, Sender, StatusError,
+    self, Call, Code, Failure, Problem, Receiver, Responses, StatusError,
 };
 use crate::generated::catalog::journal::{self, Client};
 use crate::generated::catalog::types::catalog::{Entry, Query};
@@ -67,12 +67,13 @@ impl journal::Handlers for Flaky {
         self.handle(&call, entry)
     }
 
-    async fn watch(&self, call: Call, entry: Entry, entries: Sender<Entry>) -> Outcome<()> {
+    async fn watch(&self, call: Call, entry: Entry, entries: Responses<'_, Entry>) -> Outcome<()> {
         if entry.text == "after headers" {
-            call.send_headers();
+            let entries = entries.open();
+            return Ok(entries.send(self.handle(&call, entry)?).await?);
         }
         let entry = self.handle(&call, entry)?;
-        Ok(entries.send(entry).await?)
+        Ok(entries.open().send(entry).await?)
     }
 
     async fn import(&self, call: Call, _: Receiver<Entry>) -> Outcome<Entry> {

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use crate::generated::services::grpc::details::{Duration, ErrorInfo, Help, RetryInfo};
 use crate::generated::services::grpc::{
-    self, Call, Failure, Problem, Receiver, Sender, Status, StatusError,
+    self, Call, Failure, Problem, Receiver, Responses, Status, StatusError,
 };
 use crate::generated::services::problem;
 use crate::generated::services::shop::{
@@ -148,17 +148,21 @@ impl shop::Handlers for Shop {
         &self,
         call: Call,
         request: Item,
-        responses: Sender<Item>,
+        responses: Responses<'_, Item>,
     ) -> Result<(), Failure<ListError>> {
         let _end = CountEnd(&self.0);
         if request.name == "late" {
-            call.delay_headers();
             tokio::task::yield_now().await;
         }
         mark(&call);
-        for count in 0..request.count {
-            responses.send(item("", count)).await?;
-            self.0.messages.fetch_add(1, Ordering::SeqCst);
+        if request.count > 0 || request.name == "forever" {
+            let responses = responses.open();
+            for count in 0..request.count {
+                responses
+                    .send(Item { picture: request.picture.clone(), ..item("", count) })
+                    .await?;
+                self.0.messages.fetch_add(1, Ordering::SeqCst);
+            }
         }
         match request.name.as_str() {
             "closed" => Err(problem::Closed::new().into()),
@@ -197,9 +201,10 @@ impl shop::Handlers for Shop {
         &self,
         _: Call,
         mut requests: Receiver<Item>,
-        responses: Sender<Item>,
+        responses: Responses<'_, Item>,
     ) -> Result<(), Failure<TradeError>> {
         let _end = CountEnd(&self.0);
+        let responses = responses.open();
         while let Some(next) = requests.message().await? {
             responses.send(next).await?;
         }

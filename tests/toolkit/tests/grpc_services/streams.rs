@@ -1,8 +1,10 @@
 //! Streams in either direction: their end, their errors, and cancellation.
 
+use std::error::Error;
+use std::io;
 use std::time::Duration;
 
-use crate::generated::services::grpc::{CallError, Code, Messages, MethodError};
+use crate::generated::services::grpc::{CallError, Code, Messages, MethodError, try_request};
 use crate::generated::services::shop::ListError;
 use crate::generated::services::types::shop::v1::Item;
 use counterpart_test_support::wait::eventually;
@@ -117,4 +119,63 @@ async fn a_cancelled_upload_is_never_taken_for_a_complete_one() {
         eventually("the handler ends", async || shop.ended() == round).await;
     }
     assert_eq!(shop.complete(), 0);
+}
+
+#[tokio::test]
+async fn a_failed_source_cancels_its_upload() {
+    let shop = Shop::default();
+    let client = shop.connect().await;
+    let complete = tokio_stream::iter([Ok::<_, io::Error>(item("a", 1)), Ok(item("b", 1))]);
+    assert_eq!(client.stock(try_request(complete)).await.unwrap().into_inner().count, 2);
+
+    for before in [0, 1, 1000] {
+        let failing = || {
+            let items = std::iter::repeat_with(|| Ok(item("a", 1))).take(before);
+            try_request(tokio_stream::iter(items.chain([Err(io::Error::other("a bad disk"))])))
+        };
+        let traded = match client.trade(failing()).await {
+            Ok(response) => until_error(response.into_inner()).await.1,
+            Err(error) => error,
+        };
+        let errors = [
+            traded.erase(),
+            client.stock(failing()).await.unwrap_err().erase(),
+            shop.client().stock(failing()).await.unwrap_err().erase(),
+        ];
+        for error in errors {
+            assert_eq!(error.code(), Code::Cancelled, "{before}: {error}");
+            assert_eq!(error.source().unwrap().to_string(), "a bad disk");
+        }
+    }
+    assert_eq!(shop.complete(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_send_queue_is_limited_by_bytes_and_by_messages() {
+    for (bytes, queued) in [(0, 16), (300 << 10, 3), (3 << 20, 1)] {
+        let shop = Shop::default();
+        let request = Item { picture: vec![0; bytes], ..item("", 20) };
+        let messages = shop.client().list(request).await.unwrap().into_inner();
+        tokio::time::sleep(Duration::from_secs(1)).await;
+        assert_eq!(shop.messages(), queued);
+        assert_eq!(messages.map(Result::unwrap).fold(0, |count, _| count + 1).await, 20);
+    }
+}
+
+#[tokio::test]
+async fn paused_readers_do_not_stall_their_connection() {
+    const STREAMS: usize = 4;
+    let shop = Shop::default();
+    let client = shop.connect().await;
+    let mut paused = Vec::new();
+    for _ in 0..STREAMS {
+        let request = Item { picture: vec![0; 1 << 20], ..item("", 100) };
+        paused.push(client.list(request).await.unwrap());
+    }
+    // A stream's window holds two messages, and its queue one. Together, the windows exceed tonic's
+    // default for a connection.
+    eventually("the windows are full", async || shop.messages() >= 3 * STREAMS).await;
+
+    let request = Item { picture: vec![0; 3 << 20], ..item("tea", 1) };
+    assert_eq!(client.get(request.clone()).await.unwrap().into_inner(), request);
 }

@@ -174,7 +174,7 @@ fn handler_signature(method: &StandardMethod) -> String {
         ),
         Output::Stream(_) | Output::Events(_) => format!(
             "fn {name}(&self, call: grpc::Call, {request_parameter}, \
-             responses: grpc::Sender<{response}>) \
+             responses: grpc::Responses<'_, {response}>) \
              -> impl Future<Output = Result<(), grpc::Failure<{error}>>> + Send"
         ),
     }

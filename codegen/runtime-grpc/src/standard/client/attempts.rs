@@ -10,7 +10,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tonic::{Extensions, Request, Status};
 
-use super::observed::{Oversize, ResponseHeaders};
+use super::observed::{RequestError, ResponseHeaders};
 use super::retries::{SharedPolicy, is_connect_error};
 use super::{CallError, Method};
 use crate::standard::StatusError;
@@ -119,8 +119,7 @@ impl<'a> Attempts<'a> {
         extensions: &Extensions,
         headers: &ResponseHeaders,
     ) -> Option<Duration> {
-        // tonic reports an oversized request as a broken connection.
-        if extensions.get().and_then(Oversize::error).is_some() {
+        if extensions.get().and_then(RequestError::error).is_some() {
             return None;
         }
 

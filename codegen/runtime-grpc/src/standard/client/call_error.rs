@@ -23,7 +23,8 @@ pub enum CallError<E = AnyProblem> {
     /// [`MethodError::problem`] returns its details and metadata.
     Problem(E),
     /// Any other status, unchanged. It may come from a proxy, request validation or a newer server.
-    /// The client also uses this variant for messages that are too large or fail to decode.
+    /// The client also uses this variant for messages that are too large or fail to decode, and for
+    /// [a request stream that fails](super::try_request).
     ///
     /// Non-gRPC responses end up here too, with a code derived from the HTTP status: a proxy's 502,
     /// 503 or 504 becomes `UNAVAILABLE`. Clients for strict services report these as
@@ -171,8 +172,8 @@ impl<E: MethodError> fmt::Display for CallError<E> {
 impl<E: MethodError> Error for CallError<E> {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
-            Self::Problem(_) | Self::Status(_) => None,
-            Self::Transport(status) => status.source(),
+            Self::Problem(_) => None,
+            Self::Status(status) | Self::Transport(status) => status.source(),
         }
     }
 }

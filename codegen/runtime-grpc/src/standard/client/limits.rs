@@ -6,7 +6,7 @@ use tokio::time::Instant;
 use tonic::Status;
 
 use super::CallError;
-use super::observed::Oversize;
+use super::observed::RequestError;
 use crate::span::RpcSpan;
 use crate::standard::MethodError;
 
@@ -19,7 +19,7 @@ pub(super) struct Limits {
     pub(super) deadline: Option<Instant>,
     /// Stops applying once a response stream has opened.
     pub(super) opening_deadline: Option<Instant>,
-    pub(super) oversize: Option<Oversize>,
+    pub(super) request_error: Option<RequestError>,
     pub(super) span: RpcSpan,
 }
 
@@ -43,7 +43,7 @@ impl Limits {
     }
 
     pub(super) fn explain<E: MethodError>(&mut self, status: Status) -> CallError<E> {
-        let error = match self.oversize.as_ref().and_then(Oversize::error) {
+        let error = match self.request_error.as_ref().and_then(RequestError::error) {
             Some(cause) => CallError::Status(cause.clone()),
             None => CallError::from_status_with_deadline(status, self.deadline),
         };

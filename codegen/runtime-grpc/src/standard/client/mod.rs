@@ -9,6 +9,7 @@ mod observed;
 mod paging;
 mod request_stream;
 mod retries;
+mod try_request;
 
 use std::fmt;
 use std::pin::pin;
@@ -33,11 +34,12 @@ use self::attempts::Attempts;
 pub use self::call_error::CallError;
 use self::limits::Limits;
 pub use self::messages::Messages;
-use self::observed::{Observed, Oversize};
+use self::observed::{Observed, RequestError};
 pub use self::paging::{ListItems, ListPages, PageFields};
 use self::request_stream::StreamSlot;
 use self::retries::SharedPolicy;
 pub use self::retries::{MethodName, Retries};
+pub use self::try_request::try_request;
 use super::MethodError;
 use super::codec::{Shape, SharedCodec};
 use crate::decoded_size::{DecodedLimit, MessageSizes};
@@ -322,12 +324,12 @@ impl<T: Transport> Client<T> {
             Coverage::Opening => (None, self.forwarded_deadline),
         };
         let timeout = self.apply_timeout(method, time_left, request);
-        let oversize = self.has_request_limit.then(Oversize::default);
-        if let Some(oversize) = &oversize {
-            request.extensions_mut().insert(oversize.clone());
+        if self.has_request_limit {
+            request.extensions_mut().get_or_insert_default::<RequestError>();
         }
+        let request_error = request.extensions().get().cloned();
         let deadline = timeout.map(|timeout| Instant::now() + timeout);
-        Limits { method: full_name, deadline, opening_deadline, oversize, span }
+        Limits { method: full_name, deadline, opening_deadline, request_error, span }
     }
 
     /// Returns the call's timeout, and sets it on the request.

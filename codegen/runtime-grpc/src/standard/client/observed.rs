@@ -32,19 +32,24 @@ pub(super) fn take_server_mark(status: &mut Status) -> bool {
     status.metadata_mut().remove(FROM_SERVER).is_some()
 }
 
-/// An extension of a request, which receives the error for a message that is too large to be sent.
+/// An extension of a request, which receives the reason why it couldn't be sent: a message was too
+/// large, or the stream's source failed. tonic reports either as a broken connection.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Oversize(Arc<OnceLock<Status>>);
+pub(super) struct RequestError(Arc<OnceLock<Status>>);
 
-impl Oversize {
+impl RequestError {
     pub(super) fn error(&self) -> Option<&Status> {
         self.0.get()
+    }
+
+    pub(super) fn set(&self, status: Status) {
+        self.0.get_or_init(|| status);
     }
 
     fn watch(self, body: Body) -> Body {
         Body::new(body.map_err(move |status| {
             if status.code() == Code::OutOfRange {
-                self.0.get_or_init(|| status.clone());
+                self.set(status.clone());
             }
             status
         }))
@@ -81,8 +86,8 @@ where
     }
 
     fn call(&mut self, mut request: http::Request<Body>) -> Self::Future {
-        if let Some(oversize) = request.extensions_mut().remove::<Oversize>() {
-            request = request.map(|body| oversize.watch(body));
+        if let Some(request_error) = request.extensions_mut().remove::<RequestError>() {
+            request = request.map(|body| request_error.watch(body));
         }
         let headers = request.extensions_mut().remove();
         ObservedResponse { response: GrpcService::call(&mut self.0, request), headers }

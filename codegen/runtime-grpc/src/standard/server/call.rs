@@ -5,7 +5,6 @@ use std::fmt;
 use std::ops::Deref;
 use std::panic::Location;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
-use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use counterpart_core::forwarding::{IncomingCall, REQUEST_ID};
@@ -18,7 +17,6 @@ use super::Settings;
 use super::write::Progress;
 use crate::call_labels::{CallLabels, ErrorLabels};
 use crate::coverage::record_standard;
-use crate::standard::codec::Shape;
 use crate::timeout::requested_timeout;
 
 /// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has
@@ -42,7 +40,6 @@ struct Shared {
     deadline: Option<Instant>,
     settings: Arc<Settings>,
     naming: Naming,
-    shape: Shape,
     progress: Progress,
     caller: OnceLock<Box<dyn Any + Send + Sync>>,
     reply: Mutex<Reply>,
@@ -60,28 +57,16 @@ pub(super) struct Naming {
 struct Reply {
     headers: MetadataMap,
     trailers: MetadataMap,
-    header_timing: HeaderTiming,
+    has_sent_headers: bool,
     has_warned: bool,
     /// Set if a message of a request stream was refused. It ends the call, whatever the handler
     /// returns.
     rejection: Option<Status>,
 }
 
-/// When a response stream's headers are sent.
-#[derive(Default)]
-enum HeaderTiming {
-    #[default]
-    FirstYield,
-    /// With the first message. The waker lets `send_headers` end the delay sooner.
-    Delayed(Waker),
-    /// They've been sent, or are about to be.
-    Committed,
-}
-
 impl Call {
     pub(super) fn new(
         uri: Uri,
-        shape: Shape,
         request: Request<()>,
         settings: Arc<Settings>,
         naming: Naming,
@@ -94,7 +79,6 @@ impl Call {
             deadline,
             settings,
             naming,
-            shape,
             progress: Progress::default(),
             caller: OnceLock::new(),
             reply: Mutex::default(),
@@ -141,8 +125,8 @@ impl Call {
 
     /// Modifies the response headers (the initial metadata).
     ///
-    /// A response stream starts the first time its handler yields, unless [`Self::delay_headers`]
-    /// was called. Headers set after that are sent with the trailers, and a warning is logged.
+    /// Headers that are set after a response stream has [opened](super::Responses::open) are sent
+    /// with the trailers, and a warning is logged.
     ///
     /// Keys must be lowercase, or `insert` panics.
     ///
@@ -154,7 +138,7 @@ impl Call {
     #[track_caller]
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         let mut reply = self.reply();
-        if matches!(reply.header_timing, HeaderTiming::Committed) {
+        if reply.has_sent_headers {
             self.warn_of_late_headers(&mut reply);
         }
         edit(&mut reply.headers)
@@ -166,41 +150,6 @@ impl Call {
     /// response isn't a stream. If the call fails, they're also sent as headers.
     pub fn edit_trailers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().trailers)
-    }
-
-    /// Holds back a response stream's headers until its first message or [`Self::send_headers`].
-    /// Call this before the first `.await`.
-    ///
-    /// The client's method doesn't return until the headers arrive, so the client must send any
-    /// messages that the handler needs without waiting for it to return.
-    ///
-    /// Until then, the handler [outlives its caller](super::Server#when-a-caller-leaves), so a
-    /// watch also needs [`Self::cancel_when_abandoned`].
-    #[track_caller]
-    pub fn delay_headers(&self) {
-        let mut reply = self.reply();
-        match reply.header_timing {
-            HeaderTiming::FirstYield => {
-                reply.header_timing = HeaderTiming::Delayed(Waker::noop().clone());
-            }
-            HeaderTiming::Delayed(_) => {}
-            HeaderTiming::Committed => self.warn_of_late_headers(&mut reply),
-        }
-    }
-
-    /// Starts a response stream without waiting for its first message.
-    ///
-    /// Use it after [`Self::delay_headers`], once you've checked the request and set the headers.
-    /// An earlier error is returned by the client's method, and a later error ends the stream.
-    /// Methods without a response stream always send their headers with the response.
-    pub fn send_headers(&self) {
-        if self.0.shape.has_response_stream() {
-            self.0.progress.allow_cancellation();
-        }
-        let timing = std::mem::replace(&mut self.reply().header_timing, HeaderTiming::Committed);
-        if let HeaderTiming::Delayed(response) = timing {
-            response.wake();
-        }
     }
 
     pub(super) fn respond_by(&self) -> Option<Instant> {
@@ -215,31 +164,9 @@ impl Call {
         &self.0.progress
     }
 
-    /// A response stream starts when its handler waits, unless the headers are delayed.
-    pub(super) fn note_wait(&self) {
-        if self.0.shape.has_response_stream()
-            && matches!(self.reply().header_timing, HeaderTiming::FirstYield)
-        {
-            self.0.progress.allow_cancellation();
-        }
-    }
-
     pub(super) fn set_caller(&self, caller: Box<dyn Any + Send + Sync>) {
         // The authenticator runs once.
         let _ = self.0.caller.set(caller);
-    }
-
-    /// Returns `Pending` while the handler is delaying its headers.
-    pub(super) fn poll_headers(&self, context: &Context<'_>) -> Poll<()> {
-        if let HeaderTiming::Delayed(waker) = &mut self.reply().header_timing {
-            waker.clone_from(context.waker());
-            return Poll::Pending;
-        }
-        Poll::Ready(())
-    }
-
-    pub(super) fn has_committed_headers(&self) -> bool {
-        matches!(self.reply().header_timing, HeaderTiming::Committed)
     }
 
     pub(super) fn reject(&self, status: Status) {
@@ -252,7 +179,7 @@ impl Call {
 
     pub(super) fn take_headers(&self) -> MetadataMap {
         let mut reply = self.reply();
-        reply.header_timing = HeaderTiming::Committed;
+        reply.has_sent_headers = true;
         std::mem::take(&mut reply.headers)
     }
 
@@ -295,8 +222,7 @@ impl Call {
                 service = self.service(),
                 method = self.method(),
                 %place,
-                help = "call `delay_headers()` before the first `.await`, and set headers before \
-                        `send_headers()` or the first message",
+                help = "set headers before calling `open()` on the response stream",
                 "too late to change the response headers; new headers may arrive as trailers"
             );
         }

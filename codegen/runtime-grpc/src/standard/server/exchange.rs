@@ -8,7 +8,6 @@ use std::task::Poll;
 use counterpart_core::guards::panics;
 use futures_core::Stream;
 use prost::Message;
-use tokio::sync::mpsc;
 use tonic::body::Body;
 use tonic::codegen::http;
 use tonic::{Request, Response, Status};
@@ -18,16 +17,13 @@ use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::traced::traced;
 use super::write::Running;
-use super::{Call, Failure, Receiver, Sender, Settings};
+use super::{Call, Failure, Receiver, Responses, Settings};
 use crate::coverage::mark_standard;
 use crate::proxies::disable_buffering;
 use crate::receiving::{MessageReader, Once, ResponseFuture};
 use crate::span::RpcSpan;
 use crate::standard::MethodError;
 use crate::standard::codec::Shape;
-
-/// Messages that are buffered for a slow caller before [`Sender::send`] waits.
-const BUFFERED_MESSAGES: usize = 16;
 
 /// Validates a message of a request.
 pub(super) type Check<Q> = fn(&Q) -> Result<(), Status>;
@@ -128,7 +124,7 @@ impl Exchange {
     pub fn server_stream<Q: Wire, R: Wire, E: MethodError, F>(
         self,
         check: Check<Q>,
-        handler: impl FnOnce(Call, Q, Sender<R>) -> F + Send + 'static,
+        handler: impl FnOnce(Call, Q, Responses<'static, R>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
         F: Future<Output = Result<(), Failure<E>>> + Send + 'static,
@@ -144,7 +140,7 @@ impl Exchange {
     pub fn duplex<Q: Wire, R: Wire, E: MethodError, F>(
         self,
         check: Check<Q>,
-        handler: impl FnOnce(Call, Receiver<Q>, Sender<R>) -> F + Send + 'static,
+        handler: impl FnOnce(Call, Receiver<Q>, Responses<'static, R>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
         F: Future<Output = Result<(), Failure<E>>> + Send + 'static,
@@ -180,7 +176,7 @@ impl Exchange {
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let span_labels = span.is_open().then(|| Arc::clone(naming.labels.get_or_insert_default()));
         let admit = move |request: Request<()>| async move {
-            let call = Call::new(uri, shape, request, settings, naming);
+            let call = Call::new(uri, request, settings, naming);
             if let Some(authenticator) = &call.settings().authenticator {
                 let caller =
                     guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
@@ -224,21 +220,21 @@ async fn only_message<Q>(
 
 async fn stream<R: Wire, E: MethodError, F>(
     call: Call,
-    handler: impl FnOnce(Call, Sender<R>) -> F + Send + 'static,
+    handler: impl FnOnce(Call, Responses<'static, R>) -> F + Send + 'static,
 ) -> Result<Response<Streamed<R>>, Status>
 where
     F: Future<Output = Result<(), Failure<E>>> + Send + 'static,
 {
-    let (sender, messages) = mpsc::channel(BUFFERED_MESSAGES);
+    let (responses, outbox) = Responses::new(call.clone());
     let of_task = call.clone();
     let task = async move {
         let handling = async {
-            let future = Box::pin(handler(of_task.clone(), Sender(sender)));
+            let future = Box::pin(handler(of_task.clone(), responses));
             conclude(&of_task, Running::new(&of_task, future).await)
         };
         guarded(&of_task, pin!(handling)).await
     };
-    Streamed::respond(call, messages, task).await
+    Streamed::respond(call, outbox, task).await
 }
 
 pub(super) fn conclude<R, E: MethodError>(

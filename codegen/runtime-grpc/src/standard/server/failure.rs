@@ -13,9 +13,11 @@ use crate::standard::error::received::{has_received_metadata, may_be_received};
 use crate::standard::{MethodError, StatusError};
 use crate::validation::Violations;
 
-type Cause = Box<dyn Error + Send + Sync>;
+pub(super) type Cause = Box<dyn Error + Send + Sync>;
 
-// The reasons for sending `INTERNAL` instead of a handler's `Status`.
+// The reasons for sending `INTERNAL` instead of a handler's error.
+const UNMAPPED: &str = "sent `INTERNAL` because the service has no function for this error's \
+    type; to send another status, call `map_error` on the service";
 const HAS_SOURCE: &str = "sent `INTERNAL` because a `Status` with a source may come from an \
     upstream call; remove the source, or call `forward_backend_statuses()` on the service";
 const HAS_METADATA: &str = "sent `INTERNAL` because a `Status` with metadata may come from an \
@@ -28,7 +30,8 @@ const UNDECLARED: &str = "sent `INTERNAL` because the `Status` matches none of t
 ///
 /// `?` and `.into()` accept both the method's own errors and any other error, such as a database
 /// error. Other errors are logged with their source location, and the caller receives `INTERNAL`
-/// without the cause.
+/// without the cause. To send another status, use [`map_error`](super::Server::map_error):
+/// implementing `From<YourError>` for `Status` isn't enough.
 ///
 /// A `tonic::Status` that matches one of the method's errors is sent with its details, whatever
 /// their format. Any other status is treated as an internal error, as is a `tonic::Status` [from an
@@ -82,7 +85,10 @@ impl<E: MethodError> Failure<E> {
             Self::Internal(failure) if failure.cause.is::<Interrupted>() => {
                 Status::cancelled(failure.to_string())
             }
-            Self::Internal(failure) => failure.to_status::<E>(call),
+            Self::Internal(Internal { cause, place }) => {
+                let cause = call.settings().error_mappings.apply(cause);
+                Internal { cause, place }.to_status::<E>(call)
+            }
         };
         // The headers and trailers of a backend are meant for this service, and can contain its
         // session.
@@ -115,16 +121,16 @@ impl Internal {
     /// Returns the cause if it's a status that may be sent, and otherwise logs it.
     fn to_status<E: MethodError>(&self, call: &Call) -> Status {
         let Some(status) = self.cause.downcast_ref::<Status>() else {
-            return self.log(call, None);
+            return self.log(call, UNMAPPED);
         };
         if call.settings().backend_statuses == BackendStatuses::Masked && may_be_received(status) {
             let reason = if status.source().is_some() { HAS_SOURCE } else { HAS_METADATA };
-            return self.log(call, Some(reason));
+            return self.log(call, reason);
         }
-        sendable::<E>(status, call.service()).unwrap_or_else(|| self.log(call, Some(UNDECLARED)))
+        sendable::<E>(status, call.service()).unwrap_or_else(|| self.log(call, UNDECLARED))
     }
 
-    fn log(&self, call: &Call, masked: Option<&str>) -> Status {
+    fn log(&self, call: &Call, masked: &str) -> Status {
         let service = call.service();
         let method = call.method();
         let cause = self.cause() as &dyn Error;

@@ -11,7 +11,7 @@ use tonic::codegen::{Service, tokio_stream};
 use tonic::transport::{Channel, Endpoint};
 
 use super::{Routes, Server};
-use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
+use crate::CONNECTION_WINDOW;
 
 /// The capacity of the in-memory pipe in each direction, in bytes.
 const PIPE_SIZE: usize = 64 << 10;
@@ -40,7 +40,6 @@ impl<R: Routes> Server<R> {
     /// If it's called outside a tokio runtime.
     pub fn into_channel(self) -> Channel {
         Endpoint::from_static("http://in-process.invalid")
-            .initial_stream_window_size(STREAM_WINDOW)
             .initial_connection_window_size(CONNECTION_WINDOW)
             .connect_with_connector_lazy(Connector(self))
     }

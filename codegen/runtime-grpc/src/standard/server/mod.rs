@@ -1,11 +1,13 @@
 //! Serves the handlers of a service.
 
 mod call;
+mod error_mapping;
 mod exchange;
 mod failure;
 #[cfg(all(feature = "client", feature = "server"))]
 mod in_process;
 mod response;
+mod sender;
 mod streams;
 mod traced;
 mod write;
@@ -25,10 +27,12 @@ use tonic::codegen::{Body as HttpBody, Service, StdError, http};
 use tonic::server::NamedService;
 
 pub use self::call::Call;
+use self::error_mapping::ErrorMappings;
 pub use self::exchange::Exchange;
 use self::failure::BackendStatuses;
 pub use self::failure::{Failure, Internal, unimplemented};
-pub use self::streams::{Interrupted, Receiver, Sender};
+pub use self::sender::{Responses, Sender};
+pub use self::streams::{Interrupted, Receiver};
 #[cfg(feature = "server")]
 pub use self::write::{unfinished_writes, wait_for_writes};
 use super::StatusError;
@@ -79,8 +83,7 @@ pub trait Routes: Send + Sync + 'static {
 /// These handlers are dropped at once instead:
 ///
 /// - those that haven't read `None` from their request stream
-/// - those whose response stream has started, which is at their first wait unless they have called
-///   [`Call::delay_headers`]
+/// - those that have [opened](Responses::open) their response stream
 /// - those of methods with only `GET` routes, or with the `NO_SIDE_EFFECTS` idempotency level
 /// - those that have called [`Call::cancel_when_abandoned`]
 pub struct Server<R> {
@@ -97,6 +100,7 @@ struct Settings {
     routes_type: &'static str,
     authenticator: Option<Arc<dyn Fn(Call) -> Authentication + Send + Sync>>,
     backend_statuses: BackendStatuses,
+    error_mappings: ErrorMappings,
     messages: Arc<MessageSettings>,
     backlogs: Arc<write::Backlogs>,
 }
@@ -108,6 +112,7 @@ impl<R: Routes> Server<R> {
             routes_type: server_type(&routes),
             authenticator: None,
             backend_statuses: BackendStatuses::Masked,
+            error_mappings: ErrorMappings::default(),
             messages: Arc::new(MessageSettings::new(sizes)),
             backlogs: Arc::default(),
         };

@@ -11,6 +11,7 @@ use tracing::Instrument;
 
 use super::Call;
 use super::failure::internal_error;
+use super::sender::{Outbox, Queued};
 
 /// A response of one message.
 pub(super) struct Single<R> {
@@ -40,9 +41,7 @@ impl<R: Unpin> Stream for Single<R> {
 
 /// A response stream. Dropping it aborts the handler's task.
 pub(super) struct Streamed<R> {
-    /// A message that was received in order to delay the headers.
-    first: Option<R>,
-    messages: mpsc::Receiver<R>,
+    messages: mpsc::UnboundedReceiver<Queued<R>>,
     handler: Handler,
     call: Call,
 }
@@ -57,47 +56,34 @@ enum Handler {
 }
 
 impl<R: Unpin> Streamed<R> {
-    /// Runs the handler until it waits, so that its headers, or an immediate error, begin the
-    /// response.
+    /// Runs the handler in place, like one without a stream, until it opens its stream or returns.
     pub(super) async fn respond(
         call: Call,
-        messages: mpsc::Receiver<R>,
+        mut outbox: Outbox<R>,
         handling: impl Future<Output = Result<(), Status>> + Send + 'static,
     ) -> Result<Response<Self>, Status> {
         let mut handling = Box::pin(handling);
-        let handler = match std::future::poll_fn(|context| {
-            Poll::Ready(handling.as_mut().poll(context))
+        // The stream can only be opened while its handler is being polled, so that needs no waker.
+        let (headers, polled) = std::future::poll_fn(|context| {
+            match (handling.as_mut().poll(context), outbox.headers.try_recv().ok()) {
+                (Poll::Pending, None) => Poll::Pending,
+                (polled, headers) => Poll::Ready((headers, polled)),
+            }
         })
-        .await
-        {
-            Poll::Ready(result) => Handler::Returned(result.err()),
+        .await;
+
+        let handler = match polled {
             Poll::Pending => Handler::Running(tokio::spawn(handling.in_current_span())),
+            Poll::Ready(Err(status)) if headers.is_none() => return Err(refusal(&call, status)),
+            Poll::Ready(result) => Handler::Returned(result.err()),
         };
-        let mut body = Self { first: None, messages, handler, call };
-        std::future::poll_fn(|context| body.poll_start(context)).await;
-
-        let has_started =
-            body.first.is_some() || !body.messages.is_empty() || body.call.has_committed_headers();
-        if !has_started
-            && let Handler::Returned(error) = &mut body.handler
-            && let Some(status) = error.take()
-        {
-            return Err(refusal(&body.call, status));
-        }
-        body.call.progress().allow_cancellation();
-        Ok(Response::from_parts(body.call.take_headers(), body, Extensions::new()))
-    }
-
-    /// Waits until the response can start, which is immediately unless the headers are delayed.
-    fn poll_start(&mut self, context: &mut Context<'_>) -> Poll<()> {
-        if self.call.poll_headers(context).is_pending() {
-            self.first = ready!(self.poll_message(context));
-        }
-        Poll::Ready(())
+        let headers = headers.unwrap_or_else(|| call.take_headers());
+        let body = Self { messages: outbox.messages, handler, call };
+        Ok(Response::from_parts(headers, body, Extensions::new()))
     }
 
     /// The next message, or `None` if the handler has returned and all its messages are sent.
-    fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Option<R>> {
+    fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Option<Queued<R>>> {
         if let Handler::Running(task) = &mut self.handler {
             if let Poll::Ready(Some(message)) = self.messages.poll_recv(context) {
                 return Poll::Ready(Some(message));
@@ -106,8 +92,6 @@ impl<R: Unpin> Streamed<R> {
                 ready!(Pin::new(task).poll(context)).unwrap_or_else(|_| Err(internal_error()));
             self.handler = Handler::Returned(result.err());
         }
-        // The handler may have passed clones of its sender to other tasks.
-        self.messages.close();
         Poll::Ready(self.messages.try_recv().ok())
     }
 }
@@ -116,10 +100,7 @@ impl<R: Unpin> Stream for Streamed<R> {
     type Item = Result<R, Status>;
 
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        if let Some(message) = self.first.take() {
-            return Poll::Ready(Some(Ok(message)));
-        }
-        if let Some(message) = ready!(self.poll_message(context)) {
+        if let Some((message, _share)) = ready!(self.poll_message(context)) {
             return Poll::Ready(Some(Ok(message)));
         }
         let error = match &mut self.handler {

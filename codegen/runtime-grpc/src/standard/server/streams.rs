@@ -1,11 +1,10 @@
-//! The streams of a handler.
+//! A handler's request stream, and the error of both its streams.
 
 use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 use futures_core::Stream;
-use tokio::sync::mpsc;
 use tonic::Status;
 
 use super::Call;
@@ -127,35 +126,5 @@ impl<Q> Stream for Receiver<Q> {
             return Poll::Ready(None);
         }
         self.poll_message(context).map(Result::transpose)
-    }
-}
-
-/// The sending half of a response stream. The stream ends when the handler returns.
-///
-/// You can clone the `Sender` to send from other tasks, but only while the handler is running. To
-/// keep the stream open for them, await `closed()` in the handler. If the caller goes away after
-/// the stream has started, the handler is dropped. In the other tasks, `send` then fails and
-/// `closed()` completes.
-///
-/// The server sends queued messages as soon as it can, so there is nothing to flush.
-#[derive(Debug)]
-pub struct Sender<R>(pub(super) mpsc::Sender<R>);
-
-impl<R> Clone for Sender<R> {
-    fn clone(&self) -> Self {
-        Self(self.0.clone())
-    }
-}
-
-impl<R> Sender<R> {
-    /// Sends a message, waiting if the caller isn't keeping up.
-    pub async fn send(&self, message: R) -> Result<(), Interrupted> {
-        self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
-    }
-
-    /// Waits for the call to end. Once the stream has started, only other tasks need this, since
-    /// the handler itself is dropped when the caller goes away.
-    pub async fn closed(&self) {
-        self.0.closed().await;
     }
 }

@@ -138,7 +138,6 @@ impl<R, E: MethodError> Future for Running<R, E> {
         let mut handler = self.0.take().expect("a finished future isn't polled");
         let polled = handler.future.as_mut().poll(context);
         if polled.is_pending() {
-            handler.call.0.note_wait();
             self.0 = Some(handler);
         }
         polled

@@ -4,7 +4,7 @@ use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, Streaming};
 
-use super::ours::grpc::{Call, Failure, Receiver, Sender, StatusError};
+use super::ours::grpc::{Call, Failure, Receiver, Responses, StatusError};
 use super::ours::types::echo::{CheckedOrder, Order};
 use super::ours::{checked, plain};
 use super::theirs::plain_server;
@@ -20,8 +20,9 @@ impl plain::Handlers for Echo {
         &self,
         _: Call,
         order: Order,
-        responses: Sender<Order>,
+        responses: Responses<'_, Order>,
     ) -> Result<(), Failure<StatusError>> {
+        let responses = responses.open();
         for _ in 0..order.count {
             responses.send(order.clone()).await?;
         }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use api::conformance_service::PartialHandlers;
 use api::grpc::tonic::codegen::http::{HeaderMap, HeaderName};
-use api::grpc::{Call, Failure, MetadataMap, Receiver, Sender, Status, StatusError};
+use api::grpc::{Call, Failure, MetadataMap, Receiver, Responses, Status, StatusError};
 use api::types::connectrpc::conformance::v1::conformance_payload::RequestInfo;
 use api::types::connectrpc::conformance::v1::unary_response_definition::Response;
 use api::types::connectrpc::conformance::v1::*;
@@ -51,13 +51,13 @@ impl PartialHandlers for Echo {
         &self,
         call: Call,
         request: ServerStreamRequest,
-        responses: Sender<ServerStreamResponse>,
+        responses: Responses<'_, ServerStreamResponse>,
     ) -> Outcome<()> {
         let mut report = Report::new(&call);
         report.record(&request);
         let definition = request.response_definition.unwrap_or_default();
         set_metadata(&call, &definition.response_headers, &definition.response_trailers);
-        call.send_headers();
+        let responses = responses.open();
 
         for data in definition.response_data {
             delay(definition.response_delay_ms).await;
@@ -70,15 +70,14 @@ impl PartialHandlers for Echo {
         &self,
         call: Call,
         mut requests: Receiver<BidiStreamRequest>,
-        responses: Sender<BidiStreamResponse>,
+        responses: Responses<'_, BidiStreamResponse>,
     ) -> Outcome<()> {
-        call.delay_headers();
         let mut report = Report::new(&call);
         let first = report.receive(&mut requests).await?.unwrap_or_default();
         while !first.full_duplex && report.receive(&mut requests).await?.is_some() {}
         let definition = first.response_definition.unwrap_or_default();
         set_metadata(&call, &definition.response_headers, &definition.response_trailers);
-        call.send_headers();
+        let responses = responses.open();
 
         for data in definition.response_data {
             delay(definition.response_delay_ms).await;

@@ -1,7 +1,7 @@
 //! Implements the methods that the cases call. The others must respond with `UNIMPLEMENTED`.
 
 use api::grpc::tonic::transport::server::TcpIncoming;
-use api::grpc::{self, Call, Failure, Receiver, Sender, StatusError};
+use api::grpc::{self, Call, Failure, Receiver, Responses, Sender, StatusError};
 use api::test_service;
 use api::types::grpc::testing::*;
 
@@ -32,9 +32,9 @@ impl test_service::PartialHandlers for Tests {
         &self,
         _: Call,
         request: StreamingOutputCallRequest,
-        responses: Sender<StreamingOutputCallResponse>,
+        responses: Responses<'_, StreamingOutputCallResponse>,
     ) -> Outcome<()> {
-        respond(request, &responses).await
+        respond(request, &responses.open()).await
     }
 
     async fn streaming_input_call(
@@ -53,9 +53,10 @@ impl test_service::PartialHandlers for Tests {
         &self,
         call: Call,
         mut requests: Receiver<StreamingOutputCallRequest>,
-        responses: Sender<StreamingOutputCallResponse>,
+        responses: Responses<'_, StreamingOutputCallResponse>,
     ) -> Outcome<()> {
         echo_metadata(&call);
+        let responses = responses.open();
         while let Some(request) = requests.message().await? {
             respond(request, &responses).await?;
         }
@@ -63,7 +64,7 @@ impl test_service::PartialHandlers for Tests {
     }
 }
 
-async fn respond(request: StreamingOutputCallRequest, responses: &Sender<StreamingOutputCallResponse>) -> Outcome<()> {
+async fn respond(request: StreamingOutputCallRequest, responses: &Sender<'_, StreamingOutputCallResponse>) -> Outcome<()> {
     echo_status(request.response_status)?;
     for parameters in request.response_parameters {
         responses.send(StreamingOutputCallResponse { payload: payload(parameters.size), ..Default::default() }).await?;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use counterpart_interop_tests::archive::grpc::{
-    Call, Failure, Receiver, Sender, Status, StatusError,
+    Call, Failure, Receiver, Responses, Status, StatusError,
 };
 use counterpart_interop_tests::archive::types::archive::v1::{
     Action, Book, BookName, CreateBookRequest, Parcel, Update, UpdateBookRequest,
@@ -72,14 +72,18 @@ impl archive::Handlers for Archive {
     }
 
     /// The stream is quiet, unless the name selects an error after some time.
-    async fn watch_book(&self, call: Call, request: BookName, _: Sender<Book>) -> Outcome<()> {
+    async fn watch_book(
+        &self,
+        _: Call,
+        request: BookName,
+        books: Responses<'_, Book>,
+    ) -> Outcome<()> {
+        if request.name != "books/delayed" {
+            books.open();
+        }
         let delay = match request.name.as_str() {
             "books/early" => Duration::from_millis(100),
-            "books/late" => Duration::from_secs(5),
-            "books/delayed" => {
-                call.delay_headers();
-                Duration::from_secs(5)
-            }
+            "books/late" | "books/delayed" => Duration::from_secs(5),
             _ => std::future::pending().await,
         };
         tokio::time::sleep(delay).await;

@@ -8,7 +8,7 @@ use std::net::SocketAddr;
 
 use counterpart_grpc::RestBindings;
 use counterpart_interop_tests::library::grpc::{
-    self, Call, Failure, Receiver, Sender, Status, StatusError,
+    self, Call, Failure, Receiver, Responses, Status, StatusError,
 };
 use counterpart_interop_tests::library::library::{
     self, CreateBookError, GetBookError, LendBookError, WatchBooksError,
@@ -146,8 +146,9 @@ impl library::Handlers for Library {
         &self,
         _: Call,
         request: WatchBooksRequest,
-        responses: Sender<Book>,
+        responses: Responses<'_, Book>,
     ) -> Result<(), Failure<WatchBooksError>> {
+        let responses = responses.open();
         for number in 0..request.count {
             responses
                 .send(Book {
@@ -187,8 +188,9 @@ impl library::Handlers for Library {
         &self,
         _: Call,
         request: FilePath,
-        responses: Sender<HttpBody>,
+        responses: Responses<'_, HttpBody>,
     ) -> Result<(), Failure<StatusError>> {
+        let responses = responses.open();
         for segment in request.path.split('/') {
             if segment == "damaged" {
                 return Err(Status::data_loss("the file is damaged").into());

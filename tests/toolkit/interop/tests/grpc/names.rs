@@ -17,7 +17,7 @@ const NAMES: &str = "type mod self Self super crate async await gen try fn impl 
      Box Option Result Some None Ok Err String Vec Default Clone Copy Debug From Into Send Sync \
      Future Drop Iterator i32 u8 str bool std core prost prost_types tonic grpc types Types \
      problem lib version transport validation redacted descriptors Client Server Service Handlers \
-     PartialHandlers Routes Call Status Request Response Streaming Receiver Sender Error Failure \
+     PartialHandlers Routes Call Status Request Response Streaming Receiver Responses Sender Error Failure \
      Message Inner Value Code Method Channel Tonic Arc Body Context Pin Poll Bytes Connect New \
      new clone into from to_owned as_ref borrow eq fmt drop default encode clear merge validate \
      with_timeout with_metadata route service Methods Taxonomy Bin V1 FromTonicClient H T E S R \

@@ -1,6 +1,6 @@
 //! The handlers of `standard.proto`, which gRPC, REST, Connect and gRPC-Web all reach.
 
-use counterpart_grpc::standard::{Call, Failure, Receiver, Sender, StatusError};
+use counterpart_grpc::standard::{Call, Failure, Receiver, Responses, StatusError};
 use futures_util::TryStreamExt as _;
 use tonic::service::Routes;
 
@@ -50,8 +50,14 @@ impl standard::Handlers for Journal {
         Ok(Done {})
     }
 
-    async fn download(&self, call: Call, _: Name, responses: Sender<HttpBody>) -> Outcome<()> {
+    async fn download(
+        &self,
+        call: Call,
+        _: Name,
+        responses: Responses<'_, HttpBody>,
+    ) -> Outcome<()> {
         let mut file = self.begin(call.metadata().as_ref()).into_file();
+        let responses = responses.open();
         while let Some(chunk) = file.try_next().await? {
             responses.send(HttpBody { data: chunk.into(), ..HttpBody::default() }).await?;
         }

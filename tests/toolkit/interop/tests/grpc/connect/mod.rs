@@ -13,7 +13,7 @@ use std::io::Write as _;
 use bytes::Bytes;
 use counterpart_interop_tests::chat::grpc::rest::RestLayer;
 use counterpart_interop_tests::chat::grpc::{
-    self, Call, Failure, Receiver, Sender, Status, StatusError,
+    self, Call, Failure, Receiver, Responses, Status, StatusError,
 };
 use counterpart_interop_tests::chat::types::chat::v1::{EditRequest, Line};
 use counterpart_interop_tests::chat::types::google::api::HttpBody;
@@ -53,8 +53,9 @@ impl chat::Handlers for Chat {
         }
     }
 
-    async fn follow(&self, call: Call, line: Line, lines: Sender<Line>) -> Outcome<()> {
+    async fn follow(&self, call: Call, line: Line, lines: Responses<'_, Line>) -> Outcome<()> {
         set_metadata(&call);
+        let lines = lines.open();
         for line_number in 1..=line.line_number {
             lines.send(Line { line_number, ..Line::default() }).await?;
         }
@@ -74,7 +75,13 @@ impl chat::Handlers for Chat {
         Ok(text(&joined))
     }
 
-    async fn talk(&self, _: Call, mut lines: Receiver<Line>, echoes: Sender<Line>) -> Outcome<()> {
+    async fn talk(
+        &self,
+        _: Call,
+        mut lines: Receiver<Line>,
+        echoes: Responses<'_, Line>,
+    ) -> Outcome<()> {
+        let echoes = echoes.open();
         while let Some(line) = lines.message().await? {
             echoes.send(line).await?;
         }

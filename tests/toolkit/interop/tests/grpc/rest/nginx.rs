@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use counterpart_interop_tests::library::grpc::{self, Call, Failure, Sender, StatusError};
+use counterpart_interop_tests::library::grpc::{self, Call, Failure, Responses, StatusError};
 use counterpart_interop_tests::library::types::google::api::HttpBody;
 use counterpart_interop_tests::library::types::library::v1::{FilePath, WatchBooksRequest};
 use counterpart_interop_tests::library::{REST_BINDINGS, library};
@@ -28,8 +28,9 @@ impl library::PartialHandlers for Files {
         &self,
         _: Call,
         request: FilePath,
-        chunks: Sender<HttpBody>,
+        chunks: Responses<'_, HttpBody>,
     ) -> Result<(), Failure<StatusError>> {
+        let chunks = chunks.open();
         chunks.send(HttpBody { data: vec![0], ..HttpBody::default() }).await?;
         self.0.notified().await;
         if request.path == "damaged" {

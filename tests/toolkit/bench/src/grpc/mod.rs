@@ -3,6 +3,7 @@
 //! Client and server share one thread and talk over a socket, so the CPU time is that of both. The
 //! connections of both sides have the same settings.
 
+mod bulk;
 mod generation;
 mod handlers;
 
@@ -19,6 +20,7 @@ use std::error::Error;
 use std::time::Duration;
 
 use tokio::runtime::Runtime;
+use tokio_stream::{Stream, StreamExt};
 use tonic::service::Routes;
 use tonic::transport::server::TcpIncoming;
 
@@ -57,7 +59,7 @@ pub(crate) fn cases() -> Vec<Case> {
         };
         (name.to_owned(), aim, Box::new(measure))
     };
-    kinds.into_iter().map(case).chain(generation::case()).collect()
+    kinds.into_iter().map(case).chain(bulk::cases()).chain(generation::case()).collect()
 }
 
 fn measure(kind: Kind, budget: Budget) -> Fallible<Comparison> {
@@ -105,14 +107,7 @@ async fn call_ours(kind: Kind, plain: &plain::Client, checked: &checked::Client)
     Ok(match kind {
         Kind::Unary => plain.one(order()).await?.into_inner().count,
         Kind::RequestStream => plain.up(orders()).await?.into_inner().count,
-        Kind::ResponseStream => {
-            let mut responses = plain.down(order()).await?.into_inner();
-            let mut count = 0;
-            while responses.message().await?.is_some() {
-                count += 1;
-            }
-            count
-        }
+        Kind::ResponseStream => count(plain.down(order()).await?.into_inner()).await?,
         Kind::Validated => {
             let Order { id, email, product, count, notes } = order();
             checked.one(CheckedOrder { id, email, product, count, notes }).await?.into_inner().count
@@ -124,15 +119,18 @@ async fn call_tonic(kind: Kind, client: &mut PlainClient<Channel>) -> Fallible<i
     Ok(match kind {
         Kind::Unary | Kind::Validated => client.one(order()).await?.into_inner().count,
         Kind::RequestStream => client.up(orders()).await?.into_inner().count,
-        Kind::ResponseStream => {
-            let mut responses = client.down(order()).await?.into_inner();
-            let mut count = 0;
-            while responses.message().await?.is_some() {
-                count += 1;
-            }
-            count
-        }
+        Kind::ResponseStream => count(client.down(order()).await?.into_inner()).await?,
     })
+}
+
+async fn count<E: Error + 'static>(
+    mut responses: impl Stream<Item = Result<Order, E>> + Unpin,
+) -> Fallible<i32> {
+    let mut count = 0;
+    while responses.try_next().await?.is_some() {
+        count += 1;
+    }
+    Ok(count)
 }
 
 fn order() -> Order {
@@ -145,6 +143,6 @@ fn order() -> Order {
     }
 }
 
-fn orders() -> impl tokio_stream::Stream<Item = Order> {
+fn orders() -> impl Stream<Item = Order> {
     tokio_stream::iter(std::iter::repeat_n(order(), STREAMED.into()))
 }

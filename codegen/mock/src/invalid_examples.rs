@@ -16,7 +16,7 @@ use counterpart_values::{Side, Validator, Violation, json};
 use serde_json::Value;
 
 use crate::state::{typed, variant};
-use crate::values::examples_of;
+use crate::values::{examples_of, is_given};
 
 /// Reports the examples of schemas, parameters and JSON bodies that their schema does not allow.
 #[doc(hidden)]
@@ -145,7 +145,7 @@ impl<'d> Search<'_, 'd> {
 
         // The model allows `null` where a definition is used, and not in the definition.
         for example in schema.get("example").into_iter().chain(listed) {
-            if !example.is_null() {
+            if !example.is_null() && is_given(example) {
                 self.judge(example, ty, &[Side::Request, Side::Response]);
             }
         }

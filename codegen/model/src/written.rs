@@ -21,6 +21,9 @@ pub struct WrittenValue {
     pub span: Span,
     /// The content of a value that's compared as a whole. IDs depend on it.
     pub hash: Option<u64>,
+    /// For a reference to a file that doesn't belong to the contract, the content of that file. A
+    /// published version has no such file, so it only counts if both versions have one.
+    pub file_hash: Option<u64>,
     pub entries: Vec<WrittenEntry>,
     pub is_array: bool,
 }

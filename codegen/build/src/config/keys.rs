@@ -1,7 +1,7 @@
 //! What each command does with each key of `counterpart.toml`.
 
 use super::{ClientInterface, Config, Side, custom_types};
-use crate::{Build, Enums};
+use crate::{Build, Enums, Sides};
 
 /// The reason for reading a contract. Each purpose follows more keys than the one before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -122,7 +122,12 @@ impl Config {
     pub fn select(&self, mut build: Build) -> Build {
         build.settings.selection.tags.clone_from(&self.tag.0);
         build.settings.selection.operations.clone_from(&self.operation.0);
+        build.settings.serves_selection = self.has_server();
         build
+    }
+
+    pub(super) fn has_server(&self) -> bool {
+        self.sides() != Sides::Client && self.only != Some(Side::Types) && self.has_own_client()
     }
 
     /// Gives `check` and `publish` the side effects of the keys that they don't follow.

@@ -8,10 +8,10 @@ use counterpart_document::load::normalize;
 use super::path::is_same_file;
 use super::saved_crate::own_version;
 use super::{
-    Config, Contract, FILE, Inputs, Paths, Purpose, Side, Unreadable, for_crate, package_name,
+    Config, Contract, FILE, Inputs, Paths, Purpose, Unreadable, for_crate, package_name,
     search_crates,
 };
-use crate::{Build, Membership, Package, Sides};
+use crate::{Build, Membership, Package};
 
 /// A crate that is generated from a contract.
 #[derive(Debug, Clone)]
@@ -56,9 +56,7 @@ impl Owner {
     }
 
     pub fn has_server(&self) -> bool {
-        self.options.sides() != Sides::Client
-            && self.options.only != Some(Side::Types)
-            && self.options.has_own_client()
+        self.options.has_server()
     }
 
     /// Makes a build generate this crate, except that its manifest names the generator's own

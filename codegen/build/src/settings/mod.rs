@@ -84,6 +84,9 @@ pub(crate) struct Settings {
     pub(crate) is_tolerant: bool,
     /// Keeps the properties that a tolerant client has, without being tolerant otherwise.
     pub(crate) reconciles_properties: bool,
+    /// Whether a comparison counts an operation that enters or leaves the selection as added or
+    /// removed. A client's selection only decides what it can call.
+    pub(crate) serves_selection: bool,
     pub(crate) idempotent: Vec<String>,
     /// Set if the includes come from a `counterpart.toml`.
     pub(crate) vendor_directory: Option<counterpart_proto::VendorDirectory>,

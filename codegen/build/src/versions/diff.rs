@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use counterpart_check::evolution::Versioned as _;
+use counterpart_check::evolution::judge::PRESENCE_RULES;
 use counterpart_check::verdict::{NotCompared, Position, Report, Side};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use counterpart_model::{Contract, Operation};
@@ -124,8 +125,7 @@ impl Build {
         let mut report = pair.judge();
         if let Some(report) = &mut report {
             adopt_former_ids(report, ids, &pair, &settings);
-            if !self.settings.selection.is_empty() {
-                let selected = Pair::read(&selected, language, FormerRules::default());
+            if selected.iter().any(|one| !one.selection.is_empty()) {
                 retain_selected(report, &pair, &selected);
             }
         }
@@ -226,14 +226,28 @@ fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[
     }
 }
 
-/// Removes what doesn't affect the operations of `selected` from the report about `whole`.
-fn retain_selected(report: &mut Report, whole: &Pair, selected: &Pair) {
-    let Some(own) = selected.judge() else { return };
+/// Narrows the report about `whole` to the operations that each version's `settings` select.
+fn retain_selected(report: &mut Report, whole: &Pair, settings: &[Settings; 2]) {
+    let selected = Pair::read(settings, whole.new.language, FormerRules::default());
+    let Some(mut own) = selected.judge() else { return };
+
+    let is_served = settings.iter().all(|one| one.serves_selection);
+    own.changes.retain(|change| {
+        is_served && PRESENCE_RULES.contains(&change.rule) && !report.has_id(&change.id())
+    });
+
     // An operation that is renamed can leave the selection, and is reported under its new name.
     let routes: HashSet<_> = selected.operations().map(route).collect();
     let operations = whole.operations().filter(|one| routes.contains(&route(one)));
     let operations = operations.chain(selected.operations());
-    report.retain_operations(&operations.map(|one| one.names.wire.as_str()).collect());
+    let mut names: HashSet<_> = operations.map(|one| one.names.wire.as_str()).collect();
+    // The edits of an operation that only one version serves affect nobody.
+    for name in own.changes.iter().flat_map(|change| &change.operations) {
+        names.remove(name.as_str());
+    }
+
+    report.retain_operations(&names);
+    report.changes.append(&mut own.changes);
     report.not_compared.retain(|gap| own.not_compared.contains(gap));
     report.has_uncompared_changes &= own.has_uncompared_changes;
 }

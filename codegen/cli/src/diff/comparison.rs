@@ -69,6 +69,17 @@ impl Comparison {
         }
     }
 
+    /// Describes why a part of the old version is unreadable, unless the new one has as many faults.
+    /// A change in that part would go unnoticed.
+    pub(super) fn old_fault(&self) -> Option<String> {
+        let counterpart_build::Diff { old, new, verdict, sources, .. } = &self.diff;
+        let is_unreadable = verdict.is_none() || old.faults.len() > new.faults.len();
+        (is_unreadable && !new.faults.has_errors()).then(|| {
+            let faults = render::text(&old.faults, sources, render::Style::Plain);
+            format!("the old version has errors\n{}", self.versions.shown(faults.trim_end()))
+        })
+    }
+
     /// The file that the old version has faults without, if git couldn't supply it.
     pub(super) fn gap(&self) -> Option<Gap> {
         let old = &self.versions.old;

@@ -47,9 +47,9 @@ impl Versions {
         let mut old = build_to_compare(&self.old, &self.new)?;
         // A named document is compared as a whole, whichever crates use it.
         let project = self.new.owner.as_ref().filter(|_| self.new.situation.role == Role::Project);
-        if let Some(client) = project.filter(|owner| !owner.has_server()) {
-            old = self.old.options().unwrap_or(&client.options).select(old);
-            new = client.options.select(new);
+        if let Some(Owner { options, .. }) = project {
+            old = self.old.options().unwrap_or(options).select(old);
+            new = options.select(new);
         }
         Ok(new.diff_with_ids(&old, ids)?)
     }

@@ -4,9 +4,9 @@
 //! must be known. They also can't all be [generic](is_generic): a reference can point anywhere in a
 //! file, and most configuration files have an object such as `{ name: db }`.
 
-use super::Node;
 use super::edit::children;
 use super::place::{Kind, Place};
+use super::{Member, Node};
 
 const ROOT: &str = "openapi swagger info servers paths webhooks components security tags \
     externalDocs definitions parameters responses securityDefinitions";
@@ -40,8 +40,10 @@ const NOTATION: &str = "notation problems outside faults order violations body-l
     audit event page operation reject defer pass-through discriminator type-base media-type \
     schema everywhere codes status title means members headers retry effect";
 
-/// The types of schemas, and of the security schemes that need no other key.
-const TYPES: &str = "string number integer boolean array object null file basic mutualTLS";
+const JSON_TYPES: [&str; 7] = ["string", "number", "integer", "boolean", "array", "object", "null"];
+
+/// Swagger 2.0's file type, and the types of the security schemes that need no other key.
+const OTHER_TYPES: [&str; 3] = ["file", "basic", "mutualTLS"];
 
 /// Returns true if a value looks like what OpenAPI expects at a place.
 pub(super) fn is_definition(node: Node<'_>, place: Place) -> bool {
@@ -78,6 +80,27 @@ pub(super) fn is_only_type(root: Node<'_>) -> bool {
         && root.members().all(|entry| {
             matches!(entry.name, "$schema" | "format" | "type") && entry.value.as_str().is_some()
         })
+}
+
+/// Returns true for a whole file that is a schema with other tools' keywords, such as `enumNames`.
+/// It vouches for nothing else, so its known keys needn't be the majority: half of them are enough,
+/// or a JSON type and one more.
+pub(super) fn is_schema_file(root: Node<'_>) -> bool {
+    let counted = root.members().filter(|entry| !entry.name.starts_with("x-"));
+    let (known, others): (Vec<_>, Vec<_>) =
+        counted.partition(|entry| is_schema_keyword(entry.name));
+    let is_specific = |entry: &Member<'_>| {
+        !matches!(entry.name, "description" | "title") && !is_generic(entry.value)
+    };
+
+    match root.get("type").and_then(Node::as_str) {
+        Some(name) => JSON_TYPES.contains(&name) && known.len() >= others.len().min(2),
+        None => known.len() >= others.len() && known.iter().any(is_specific),
+    }
+}
+
+pub(super) fn is_schema_keyword(key: &str) -> bool {
+    is_listed(key, &[SCHEMA])
 }
 
 fn is_flow(node: Node<'_>) -> bool {
@@ -130,9 +153,9 @@ fn is_generic(value: Node<'_>) -> bool {
         | "source" | "url" | "version" => true,
         "security" | "servers" | "tags" => !value.is_array(),
         "parameters" => !is_definition(value, Place::All(Kind::Parameter)),
-        "type" => value
-            .as_str()
-            .is_some_and(|name| !TYPES.split(' ').any(|known| known.eq_ignore_ascii_case(name))),
+        "type" => value.as_str().is_some_and(|name| {
+            !JSON_TYPES.iter().chain(&OTHER_TYPES).any(|known| known.eq_ignore_ascii_case(name))
+        }),
         _ => false,
     }
 }

@@ -9,7 +9,9 @@ use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Span, codes};
 
-use super::definition::{is_definition, is_notation, is_only_prose, is_only_type};
+use super::definition::{
+    is_definition, is_notation, is_only_prose, is_only_type, is_schema_file, is_schema_keyword,
+};
 use super::descriptions::is_markdown;
 use super::edit::children;
 use super::place::{Kind, Place};
@@ -147,7 +149,9 @@ impl<'w> Search<'w> {
             }
 
             let is_found = !is_description && target.is_some_and(|one| self.qualifies(one, place));
-            if !is_found && !self.files.is_public(path) {
+            // Data is refused in a revision too, or it would differ from the same file on disk.
+            let is_public = self.files.is_public(path) && !is_for_data(reference, place);
+            if !is_found && !is_public {
                 if !needs_definition(place) {
                     self.optional.entry(source).or_insert(reference.span());
                 }
@@ -186,6 +190,7 @@ impl<'w> Search<'w> {
             || root.is_object() && root.members().all(|entry| self.is_security(entry.value));
         node.is_some_and(|node| is_definition(node, place))
             || node == Some(root) && is_plain()
+            || node == Some(root) && place == Place::One(Kind::Schema) && is_schema_file(root)
             || node.is_some() && place == Place::Prose && has_only_security()
             || is_trivial
             || has_neighbors
@@ -209,6 +214,16 @@ fn needs_definition(place: Option<Place>) -> bool {
         place,
         None | Some(Place::Prose | Place::Data | Place::One(Kind::Example | Kind::Link))
     )
+}
+
+/// Returns true for a reference in place of an example, an extension, or a value such as `enum`.
+fn is_for_data(reference: Node<'_>, place: Option<Place>) -> bool {
+    let is_value = |keyword: &str| {
+        let place = Place::One(Kind::Schema).member_in_any_version(keyword);
+        is_schema_keyword(keyword) && !needs_definition(Some(place))
+    };
+    place == Some(Place::Data)
+        || !needs_definition(place) && reference.parent().and_then(Node::key).is_some_and(is_value)
 }
 
 /// Where a reference's fragment leads.

@@ -11,6 +11,7 @@ use counterpart_diagnostic::{
     Code, Diagnostic, Diagnostics, ErrorFor, FileText, SourceId, Sources, Span, codes,
 };
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
+use std::hash::{DefaultHasher, Hasher as _};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
@@ -32,6 +33,8 @@ pub struct Workspace {
     files: Vec<Loaded>,
     by_path: BTreeMap<PathBuf, Entry>,
     by_source: HashMap<SourceId, usize>,
+    /// A hash of each file that doesn't belong to the contract.
+    refused: HashMap<PathBuf, u64>,
     /// Empty unless the documents were converted from Swagger 2.0.
     targets: Targets,
     /// The documents before that conversion.
@@ -130,6 +133,7 @@ impl Workspace {
                 files: Vec::new(),
                 by_path: BTreeMap::new(),
                 by_source: HashMap::new(),
+                refused: HashMap::new(),
                 targets: Targets::new(),
                 swagger: None,
                 followed_sections: HashSet::new(),
@@ -144,7 +148,7 @@ impl Workspace {
         let Loader { mut workspace, applied, sources, .. } = loader;
         let mut refusals = Diagnostics::default();
         if workspace.files.len() > 1 {
-            workspace.keep_members(files, &mut refusals);
+            workspace.keep_members(files, sources, &mut refusals);
         }
         descriptions::inline(&mut workspace, sources);
         if let Some(Entry::Failed(failure)) = workspace.by_path.get(&normalize(path)) {
@@ -162,10 +166,20 @@ impl Workspace {
     }
 
     /// Forgets the content of the files that don't belong to the contract.
-    fn keep_members(&mut self, files: &dyn Files, diagnostics: &mut Diagnostics) {
+    fn keep_members(
+        &mut self,
+        files: &dyn Files,
+        sources: &Sources,
+        diagnostics: &mut Diagnostics,
+    ) {
         let members = membership::members(self, files, diagnostics);
         for file in self.files.iter_mut().filter(|file| !members.contains(&file.source)) {
             file.is_member = false;
+            // A checkout can change the line ends.
+            let mut hasher = DefaultHasher::new();
+            hasher.write(sources.get(file.source).text().replace('\r', "").as_bytes());
+            self.refused.insert(file.path.clone(), hasher.finish());
+
             // A syntax error in JSON or YAML is still worth reporting. Both names count, since a
             // link that's named like Markdown would become a description.
             let is_reported =
@@ -180,6 +194,15 @@ impl Workspace {
                 self.by_path.insert(file.path.clone(), Entry::Failed(failure));
             }
         }
+    }
+
+    /// Returns a hash of the file that an object's `$ref` names, if that file doesn't belong to the
+    /// contract. It's only comparable within one process.
+    pub fn refused_file_hash(&self, node: Node<'_>) -> Option<u64> {
+        let Base::File(file) = Reference::parse(node.get("$ref")?.as_str()?).base else {
+            return None;
+        };
+        self.refused.get(&join(self.path(node.source())?, file)).copied()
     }
 
     /// The root of the first document.

@@ -21,7 +21,7 @@ pub(crate) fn examples_of<'d>(resolver: &Resolver<'d>, node: Node<'d>) -> Vec<Ex
             ["value", "dataValue", "serializedValue"].iter().find_map(|key| example.get(key))?;
         Some(Example { name: Some(member.name), value })
     });
-    single.into_iter().chain(named).collect()
+    single.into_iter().chain(named).filter(|example| is_given(example.value)).collect()
 }
 
 /// The examples of a schema, the nearest first.
@@ -32,7 +32,13 @@ pub(super) fn of_schema<'d>(resolver: &Resolver<'d>, schema: Option<Node<'d>>) -
             .into_iter()
             .chain(schema.get("examples").into_iter().flat_map(Node::items))
     };
-    chain(resolver, schema).flat_map(own).map(|value| Example { name: None, value }).collect()
+    let values = chain(resolver, schema).flat_map(own).filter(|value| is_given(*value));
+    values.map(|value| Example { name: None, value }).collect()
+}
+
+/// Returns false for `{ $ref: pet.json }`, which stands for an example that isn't loaded.
+pub(crate) fn is_given(example: Node<'_>) -> bool {
+    example.get("$ref").and_then(Node::as_str).is_none() || example.members().count() > 1
 }
 
 /// The value of a keyword in a schema, or in one that it refers to.

@@ -40,6 +40,12 @@ async fn the_nearest_example_is_sent_as_it_is_written() {
         (format!(r#"{{ schema: {schema}, type: object }}, example: '{{"z":4}}' }}"#), r#"{"z":4}"#),
         ("{ schema: { type: integer, default: 50 } }".to_owned(), "50"),
         ("{ example: [1] }".to_owned(), "[1]"),
+        (
+            format!(
+                "{{ schema: {schema}, example: {{ $ref: a.json }} }}, example: {{ $ref: b.json }} }}"
+            ),
+            r#"{"z":3,"a":["x"]}"#,
+        ),
     ] {
         let reply = of_media(&media).await;
         assert_eq!((reply.text(), reply.header("mock-note")), (expected, ""), "{media}");

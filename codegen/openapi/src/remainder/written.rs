@@ -166,7 +166,14 @@ impl<'w> Copier<'_, 'w> {
         if index == next {
             let target = self.target(value.node);
             let (span, is_array) = (target.place(), target.is_array());
-            self.values.push(WrittenValue { span, hash: None, entries: Vec::new(), is_array });
+            let file_hash = self.resolver.workspace().refused_file_hash(target);
+            self.values.push(WrittenValue {
+                span,
+                hash: None,
+                file_hash,
+                entries: Vec::new(),
+                is_array,
+            });
             let queue =
                 if value.lists_components { &mut self.components } else { &mut self.waiting };
             queue.push((index, value));

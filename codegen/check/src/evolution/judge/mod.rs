@@ -39,7 +39,7 @@ pub(super) use case::Judge;
 use case::Ruling;
 use findings::{Findings, Subject, scope};
 use id::WholeEdit;
-pub use rules::{DIRECTION_RULES, rules};
+pub use rules::{DIRECTION_RULES, PRESENCE_RULES, rules};
 
 /// One version of an OpenAPI document.
 #[derive(Debug, Clone, Copy)]

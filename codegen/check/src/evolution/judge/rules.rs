@@ -163,6 +163,10 @@ pairs! {
 pub static DIRECTION_RULES: [&Rule; 4] =
     [&BECAME_READ_ONLY, &BECAME_WRITABLE, &BECAME_WRITE_ONLY, &BECAME_READABLE];
 
+/// The rules for an operation or a webhook that only one version has.
+pub static PRESENCE_RULES: [&Rule; 4] =
+    [&OPERATION_ADDED, &OPERATION_REMOVED, &WEBHOOK_ADDED, &WEBHOOK_REMOVED];
+
 /// All rules for OpenAPI documents.
 pub fn rules() -> Vec<&'static Rule> {
     let pairs = PAIRS.iter().flat_map(|pair| [&pair.request, &pair.response]);

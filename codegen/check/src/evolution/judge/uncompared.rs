@@ -158,7 +158,7 @@ impl<'d> Comparison<'d> {
                 }
 
                 match self.values(&pair) {
-                    [Some(old), Some(new)] if old.hash == new.hash => {
+                    [Some(old), Some(new)] if old.hash == new.hash && !has_other_file(old, new) => {
                         if old.hash.is_none() {
                             waiting.push((
                                 [Some(old), Some(new)],
@@ -306,4 +306,9 @@ fn paired<'d>(old: &'d WrittenValue, new: &'d WrittenValue) -> Vec<[Option<&'d W
     }
     pairs.extend(added.map(|entry| [None, Some(entry)]));
     pairs
+}
+
+/// Returns true if both values refer to a data file, and its content differs.
+fn has_other_file(old: &WrittenValue, new: &WrittenValue) -> bool {
+    old.file_hash.zip(new.file_hash).is_some_and(|(old, new)| old != new)
 }

@@ -67,7 +67,7 @@ impl Run<'_> {
         let Err(obstacle) = self.compare(&section) else { return };
 
         let path = escape(&new.path()).into_owned();
-        if section.fails_for(&obstacle) {
+        if section.accept_file.is_some() {
             eprintln!("error: failed to compare `{path}`: {}", obstacle.message());
             match &obstacle {
                 Obstacle::Unavailable(Gap::RemovedSubmodule(_)) => eprintln!(
@@ -79,7 +79,12 @@ impl Run<'_> {
                      `openapi.json` as an ordinary file; remove `{path}/{ACCEPT_FILE}` until the \
                      base branch has the file"
                 ),
-                _ => {}
+                Obstacle::Old(_) => eprintln!(
+                    "  help: review the change yourself, and remove `{path}/{ACCEPT_FILE}` until \
+                     the base branch is readable; for an OpenAPI document, a readable \
+                     `{path}/openapi.json` is enough"
+                ),
+                Obstacle::Unavailable(_) | Obstacle::New(_) => {}
             }
             self.unreadable.push(format!("`{path}`"));
         } else {
@@ -126,32 +131,35 @@ impl Run<'_> {
         Ok(())
     }
 
+    /// Compares the contracts, or the generated documents if the old contract can't be read whole.
     fn read_versions(
         &self,
         old: &Crate,
         new: &Crate,
         accepted: Option<&Accepted>,
     ) -> Result<Comparison, Obstacle> {
-        let old = old.owner.as_ref().map_err(|error| Obstacle::Old(error.clone()))?;
         let new = new.owner.as_ref().map_err(|error| Obstacle::New(error.clone()))?;
-        match self.read_sources(old, new, accepted) {
+        let obstacle = match self.read_sources(old, new, accepted) {
+            Err(obstacle @ Obstacle::Old(_)) => obstacle,
             // Only a gap that every clone has, so that IDs are the same in CI and locally.
-            Err(Obstacle::Unavailable(gap)) if gap.is_permanent() => {
-                let versions =
-                    self.revision.generated_documents(old, new).map_err(Obstacle::New)?;
-                let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
-                comparison.ok_or(Obstacle::Unavailable(gap))
-            }
-            result => result,
-        }
+            Err(Obstacle::Unavailable(gap)) if gap.is_permanent() => Obstacle::Unavailable(gap),
+            result => return result,
+        };
+
+        let old =
+            old.owner.clone().unwrap_or_else(|_| Owner::new(&old.folder, new.options.clone()));
+        let versions = self.revision.generated_documents(&old, new).map_err(Obstacle::New)?;
+        let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
+        comparison.filter(|comparison| comparison.verdict().is_ok()).ok_or(obstacle)
     }
 
     fn read_sources(
         &self,
-        old: &Owner,
+        old: &Crate,
         new: &Owner,
         accepted: Option<&Accepted>,
     ) -> Result<Comparison, Obstacle> {
+        let old = old.owner.as_ref().map_err(|error| Obstacle::Old(error.clone()))?;
         let old = self.revision.contract(old).map_err(|failure| match failure {
             Failure::Invalid(message) => Obstacle::Old(message),
             Failure::Unavailable(gap) => Obstacle::Unavailable(gap),
@@ -163,7 +171,10 @@ impl Run<'_> {
 
         let new = Source::of_crate(new).map_err(Obstacle::New)?;
         let comparison = Comparison::new(Versions { old, new }, accepted).map_err(Obstacle::Old)?;
-        comparison.gap().map_or(Ok(comparison), |gap| Err(Obstacle::Unavailable(gap)))
+        if let Some(gap) = comparison.gap() {
+            return Err(Obstacle::Unavailable(gap));
+        }
+        comparison.old_fault().map_or(Ok(comparison), |fault| Err(Obstacle::Old(fault)))
     }
 
     fn finish(self) -> Result<ExitStatus, String> {

@@ -143,14 +143,9 @@ impl Section<'_> {
     fn fails(&self, outcome: &Outcome<'_>) -> bool {
         match outcome {
             Outcome::Compared(findings, _) => findings.fails(),
-            Outcome::Unreadable(obstacle) => self.fails_for(obstacle),
+            Outcome::Unreadable(_) => self.accept_file.is_some(),
             Outcome::New | Outcome::Removed => false,
         }
-    }
-
-    /// Errors in the old version must not block the change that repairs them.
-    pub(super) fn fails_for(&self, obstacle: &Obstacle) -> bool {
-        self.accept_file.is_some() && !matches!(obstacle, Obstacle::Old(_))
     }
 
     /// Sentences about the crate itself, which precede its changes.

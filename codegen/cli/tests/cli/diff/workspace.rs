@@ -83,7 +83,7 @@ fn a_moved_crate_is_compared_with_the_removed_one_of_its_name() {
 }
 
 #[test]
-fn an_accept_file_makes_an_unreadable_version_fail_unless_it_is_being_repaired() {
+fn an_accept_file_makes_an_unreadable_version_fail() {
     let broken_reference = pets("1.0.0", 9).replace("type: string", "$ref: gone.yaml");
     for (file, content) in [
         ("pets.yaml", "openapi: ["),
@@ -96,18 +96,50 @@ fn an_accept_file_makes_an_unreadable_version_fail_unless_it_is_being_repaired()
         assert_eq!(statuses(&root, 0), "api compared, client unreadable");
         write(&root, &[(&format!("api/{file}"), content)]);
         assert_eq!(statuses(&root, 2), "api unreadable fails, client unreadable");
-        if content == broken_reference {
-            continue;
-        }
 
         commit(&root);
-        assert_eq!(statuses(&root, 2), "api unreadable fails, client unreadable");
+        if content == broken_reference {
+            assert_eq!(statuses(&root, 0), "api compared, client compared");
+        } else {
+            assert_eq!(statuses(&root, 2), "api unreadable fails, client unreadable");
+        }
         git(&root, "checkout --quiet HEAD^ -- .");
-        if content.contains("gone.yaml") {
+        if content.contains("'gone.yaml'") {
             assert_eq!(statuses(&root, 2), "api old-unavailable fails, client old-unavailable");
         } else {
-            assert_eq!(statuses(&root, 0), "api old-unreadable, client old-unreadable");
+            assert_eq!(statuses(&root, 2), "api old-unreadable fails, client old-unreadable");
         }
+    }
+}
+
+#[test]
+fn an_unreadable_base_is_compared_by_its_generated_document() {
+    const ENCRYPTED: &[u8] = b"\0GITCRYPT\0\xff\xfe";
+    let document = pets("1.0.0", 9).replace("maxLength: 9", "$ref: name.yaml");
+    let name = |length: u32| format!("{{ type: string, maxLength: {length} }}");
+    for (file, content) in [
+        ("pets.yaml", ENCRYPTED),
+        ("pets.yaml", b"<<<<<<< HEAD\n"),
+        ("name.yaml", ENCRYPTED),
+        ("counterpart.toml", ENCRYPTED),
+    ] {
+        let root = repository(&[
+            ("Cargo.toml", "[workspace]"),
+            ("api/counterpart.toml", OPTIONS),
+            ("api/pets.yaml", &document),
+            ("api/name.yaml", &name(9)),
+            ("api/accepted-changes.txt", ""),
+        ]);
+        run(&root.join("api"), "generate --runtime https://git.example/counterpart#3f2a", 0);
+        let file = root.join("api").join(file);
+        let readable = fs::read(&file).unwrap();
+        fs::write(&file, content).unwrap();
+        commit(&root);
+
+        fs::write(&file, readable).unwrap();
+        assert_eq!(statuses(&root, 0), "api compared", "{}", file.display());
+        write(&root, &[("api/name.yaml", &name(3))]);
+        assert!(run(&root, DIFF, 1).contains("from 9 to 3"), "{}", file.display());
     }
 }
 
@@ -203,4 +235,98 @@ components: { schemas: { Toy: { type: object } } }";
     write(&root, &[("pets.yaml", &pets("1.0.0", 3).replace("addPet", "createPet"))]);
     let printed = run(&root, "diff main:", 1);
     assert!(printed.contains("2 changes") && printed.contains("from 9 to 3"), "{printed}");
+}
+
+#[test]
+fn a_server_is_compared_by_what_each_revision_serves() {
+    const GATE: &str = "diff --workspace main: --fail-on handlers";
+    let document = |tag: &str, parameters: &str| {
+        let done = "responses: { '204': { description: Done. } }";
+        format!(
+            "openapi: 3.1.0
+info: {{ title: Catalog, version: 1.0.0 }}
+paths:
+  /a: {{ post: {{ operationId: addTable, tags: [tables], {done} }} }}
+  /b: {{ get: {{ operationId: listTables, tags: [{tag}], {done} }} }}
+  /c: {{ post: {{ operationId: addView, tags: [views], parameters: [{parameters}], {done} }} }}"
+        )
+    };
+    let required = "{ name: kind, in: query, required: true, schema: { type: string } }";
+    let (tables, excluded) = ("tag = 'tables'", "operation = '!listTables'");
+    let removed = "operation-removed listTables";
+
+    for (before, after, edited, expected) in [
+        (tables, tables, document("tables", required), ""),
+        (tables, tables, document("admin", ""), removed),
+        (tables, "operation = 'addTable'", document("tables", ""), removed),
+        ("", excluded, document("tables", ""), removed),
+        (tables, "", document("tables", required), "operation-added addView"),
+    ] {
+        let options = |selection| format!("document = 'api.yaml'\n{selection}");
+        let root = repository(&[
+            ("Cargo.toml", "[workspace]"),
+            ("api/counterpart.toml", &options(before)),
+            ("api/api.yaml", &document("tables", "")),
+            ("api/accepted-changes.txt", "exempt rule=operation-added"),
+        ]);
+        write(&root, &[("api/counterpart.toml", &options(after)), ("api/api.yaml", &edited)]);
+
+        let report: Value = serde_json::from_str(&stdout(&root, "json")).unwrap();
+        let changes = report["crates"][0]["report"]["changes"].as_array().unwrap().iter();
+        let changes = changes.map(|one| format!("{} {}", one["rule"], one["operations"][0]));
+        assert_eq!(changes.collect::<String>().replace('"', ""), expected, "{before} → {after}");
+        run(&root, GATE, i32::from(expected == removed));
+
+        write(&root, &[("api/accepted-changes.txt", &stdout(&root, "accepted"))]);
+        run(&root, DIFF, 0);
+    }
+}
+
+#[test]
+fn a_client_can_drop_an_operation() {
+    let other = "  /toys: { get: { responses: { '204': { description: A. } } } }";
+    let options = "document = 'pets.yaml'\nonly = 'client'\n";
+    let root = repository(&[
+        ("Cargo.toml", "[workspace]"),
+        ("api/counterpart.toml", options),
+        ("api/pets.yaml", &(pets("1.0.0", 9) + other)),
+    ]);
+    write(&root, &[("api/counterpart.toml", &format!("{options}operation = 'addPet'"))]);
+    assert!(run(&root, DIFF, 0).contains("no changes"));
+}
+
+#[test]
+fn a_data_file_only_counts_if_it_changes() {
+    for (keyword, data, edited) in [
+        ("enum: { $ref: data.yaml }", "- red\n- blue\n", "- red\n"),
+        ("enum: { $ref: 'data.yaml#/colors' }", "colors: [red, blue]\n", "colors: [red]\n"),
+        ("pattern: { $ref: data.yaml }", "^blue\n", "^red\n"),
+        ("required: { $ref: data.yaml }", "- blue\n", "- red\n"),
+    ] {
+        let document = pets("1.0.0", 9).replace("maxLength: 9", keyword);
+        let root = repository(&[
+            ("Cargo.toml", "[workspace]"),
+            ("api/counterpart.toml", OPTIONS),
+            ("api/pets.yaml", &document),
+            ("api/data.yaml", data),
+            ("api/accepted-changes.txt", ""),
+            ("old/pets.yaml", &document),
+            ("old/data.yaml", data),
+        ]);
+        let commands =
+            [DIFF, "diff main:api/pets.yaml api/pets.yaml", "diff old/pets.yaml api/pets.yaml"];
+
+        write(&root, &[("api/data.yaml", &data.replace('\n', "\r\n"))]);
+        for command in commands {
+            let printed = run(&root, command, 0);
+            assert!(printed.contains("no changes"), "{keyword}: {printed}");
+        }
+
+        write(&root, &[("api/data.yaml", edited)]);
+        for command in commands {
+            let printed = run(&root, command, 1);
+            assert!(printed.contains("behind an ignored reference"), "{keyword}: {printed}");
+            assert!(!printed.contains("blue"), "{keyword}: {printed}");
+        }
+    }
 }

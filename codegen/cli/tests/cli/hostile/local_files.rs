@@ -121,6 +121,7 @@ fn a_generic_object_in_a_configuration_file_is_no_definition() {
     let tag = "tags: [{ $ref: 'config.yaml#/a' }]";
     let schema = "components: { schemas: { A: { $ref: 'config.yaml#/a' } } }";
     let parameter = "webhooks: { a: { post: { parameters: [{ $ref: 'config.yaml#/a' }] } } }";
+    let whole_schema = "components: { schemas: { A: { $ref: config.yaml } } }";
     let whole = "servers: [{ $ref: config.yaml }]";
     let security = "security: [{ $ref: 'config.yaml#/a' }]
 components: { securitySchemes: { ports: { type: http, scheme: basic } } }";
@@ -133,6 +134,10 @@ components: { securitySchemes: { ports: { type: http, scheme: basic } } }";
         ("{ a: { ports: [80] }, token: SECRET }", security),
         ("{ name: ada, url: db.example, password: SECRET }", whole),
         ("parameters: { token: SECRET }", whole),
+        ("{ description: Production, token: SECRET }", whole_schema),
+        ("{ type: basic, token: SECRET }", whole_schema),
+        ("{ type: string, user: ada, token: SECRET }", whole_schema),
+        ("{ a: { type: string, label: A }, token: SECRET }", schema),
         ("servers: { db: { token: SECRET } }", whole),
     ] {
         let root = folder("local-files-generic");
@@ -146,8 +151,15 @@ components: { securitySchemes: { ports: { type: http, scheme: basic } } }";
 }
 
 #[test]
-fn a_file_with_only_a_type_or_format_is_a_schema() {
-    for schema in ["format: uuid", "{ type: int, format: int32 }"] {
+fn a_small_schema_file_may_have_unknown_keys() {
+    for schema in [
+        "format: uuid",
+        "{ type: int, format: int32 }",
+        "{ type: string, errorMessage: Enter a name. }",
+        "{ enum: [a], enumNames: [A] }",
+        "{ type: object, propertis: {} }",
+        "{ type: string, maxLength: 40, label: Name, placeholder: Ada, widget: text }",
+    ] {
         let root = folder("local-files-small");
         write_if_changed(&root.join("id.yaml"), schema);
         let components = "components: { schemas: { Id: { $ref: id.yaml } } }";

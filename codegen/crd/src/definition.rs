@@ -3,6 +3,7 @@
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
+use counterpart_openapi::literal;
 
 use crate::findings::Findings;
 use crate::input::KIND;
@@ -70,6 +71,8 @@ pub(crate) struct KindVersion {
     /// The position of the name.
     pub place: Span,
     pub schema: Schema,
+    /// The whole schema, with the rules and descriptions that only some features need.
+    pub schema_json: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -268,6 +271,7 @@ impl Reader<'_> {
                 features: features(node),
                 place: node.get("name").unwrap_or(node).span(),
                 schema: schema::read(schema, self.findings),
+                schema_json: literal(schema).to_json(),
             });
         }
         Some(versions)

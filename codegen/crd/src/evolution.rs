@@ -75,6 +75,7 @@ fn version(version: &KindVersion) -> Outline {
         deprecation: _,
         place: _,
         features: _,
+        schema_json: _,
     } = version;
     let mut outline = outline(schema);
     outline

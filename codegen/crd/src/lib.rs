@@ -45,6 +45,7 @@ mod kubernetes_version;
 mod layout;
 mod model;
 mod pattern;
+mod scalars;
 mod schema;
 
 pub use diff::{RULES, judge, object_contract};

@@ -11,6 +11,7 @@ use counterpart_openapi::{identifiers, literal};
 use crate::definition::{self, Definition, Text};
 use crate::findings::Findings;
 use crate::input::{self, Part};
+use crate::scalars;
 
 /// Properties of a contract that definitions do not contain.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -59,6 +60,7 @@ pub fn load(
         let Some(source) = read_source(path, &Disk, sources, &mut found) else { continue };
         for part in input::parts(source, sources, &mut found) {
             for node in input::definitions(part.document.root()) {
+                scalars::check(node, sources.get(source).text(), &mut findings);
                 let text = own_text(node, &part, path, sources);
                 if let Some(definition) = definition::read(node, text, &mut findings, &mut found) {
                     add(definition, &mut definitions, &mut found);

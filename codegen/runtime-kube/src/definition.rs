@@ -1,23 +1,16 @@
-//! Finds the whole schema of a kind in its CustomResourceDefinition.
-//!
-//! The schema in generated code has only the keywords for [`Schema`](crate::schema::Schema). A
-//! second copy would enlarge every generated crate, also those without the features that need it.
+//! The whole schema of a kind, for the features that need more than
+//! [`Schema`](crate::schema::Schema) has.
 
-use serde_json::Value;
+use serde::Deserialize as _;
+use serde_json::{Deserializer, Value};
 
-/// The schema of a version, or `null` if the text has none.
-pub(crate) fn schema(definition: &str, version: &str) -> Value {
-    let mut options = serde_saphyr::Options::default();
-    // The text is a part of the program, and can be larger than the limits for untrusted input
-    // allow.
-    options.budget = None;
-    // As in the generator, `on` and `y` are strings.
-    options.strict_booleans = true;
-    let mut parsed: Value =
-        serde_saphyr::from_str_with_options(definition, options).unwrap_or_default();
-    let versions = parsed.pointer_mut("/spec/versions").and_then(Value::as_array_mut);
-    let found = versions.into_iter().flatten().find(|one| one["name"] == version);
-    found.and_then(|one| one.pointer_mut("/schema/openAPIV3Schema")).map_or_default(Value::take)
+use crate::kind::Kind;
+
+pub(crate) fn schema<K: Kind>() -> Value {
+    let mut json = Deserializer::from_str(K::whole_schema());
+    // The generator has limited the depth already, and allows more.
+    json.disable_recursion_limit();
+    Value::deserialize(&mut json).expect("the generator writes valid JSON")
 }
 
 /// A version of a kind in the test material.
@@ -41,12 +34,13 @@ pub(crate) fn public() -> Option<Vec<Public>> {
         {
             let parsed: Value = serde_saphyr::from_str(document).expect("the material is YAML");
             for version in parsed["spec"]["versions"].as_array().into_iter().flatten() {
+                let schema = version["schema"]["openAPIV3Schema"].clone();
                 let version = version["name"].as_str().unwrap_or_default();
                 let name = format!(
                     "{} {version}",
                     parsed["spec"]["names"]["kind"].as_str().unwrap_or_default()
                 );
-                all.push(Public { name, schema: schema(document, version) });
+                all.push(Public { name, schema });
             }
         }
     }

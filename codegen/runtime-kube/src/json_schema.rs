@@ -8,7 +8,7 @@ use crate::kind::Kind;
 /// The schema at a JSON pointer into that of the kind. The empty pointer is the kind itself, as a
 /// part of another one.
 pub fn json_schema<K: Kind>(pointer: &str) -> schemars::Schema {
-    part(crate::definition::schema(K::definition(), &K::version(&())), pointer).into()
+    part(crate::definition::schema::<K>(), pointer).into()
 }
 
 fn part(mut root: Value, pointer: &str) -> Map<String, Value> {

@@ -16,8 +16,8 @@ pub trait Kind: Part + Resource<DynamicType = ()> {
     /// The schema of its version.
     fn schema() -> &'static Schema;
 
-    /// The CustomResourceDefinition, as YAML.
-    fn definition() -> &'static str;
+    /// The same as JSON, with the rules and descriptions that only some features need.
+    fn whole_schema() -> &'static str;
 
     /// The rules in CEL of its version.
     fn rules() -> &'static Rules;
@@ -27,11 +27,6 @@ pub trait Kind: Part + Resource<DynamicType = ()> {
 
     /// Its field `unrecognized`.
     fn rest_mut(&mut self) -> &mut Unrecognized;
-
-    /// Returns true if `spec` is optional and still has the placeholder from [`default_spec`].
-    fn has_placeholder_spec(&self) -> bool {
-        false
-    }
 }
 
 /// The `spec` of an object in which the program has set nothing.

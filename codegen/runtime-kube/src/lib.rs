@@ -28,6 +28,7 @@
 //! #     names: "example.com" "v1" "Greeting" "greetings" ClusterResourceScope,
 //! #     definition: "kind: CustomResourceDefinition",
 //! #     schema: r#"{"properties":{"text":{"maxLength":5}}}"#,
+//! #     whole_schema: "{}",
 //! # }
 //! use serde_json::json;
 //!
@@ -125,7 +126,7 @@ mod violation;
 pub use k8s_openapi::{self, ClusterResourceScope, NamespaceResourceScope};
 pub use kube::core::ObjectMeta;
 pub use kube::{self, Resource};
-pub use patch::merge_patch;
+pub use patch::{PatchError, merge_patch};
 pub use serde_json::Value;
 pub use unrecognized::Unrecognized;
 pub use update::validate_update;

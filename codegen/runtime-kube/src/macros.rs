@@ -11,6 +11,7 @@ macro_rules! kind {
         $(status: $status:ty,)?
         definition: $definition:expr,
         schema: $schema:expr,
+        whole_schema: $whole_schema:expr,
     ) => {
         $crate::__fields! { $(#[$meta])* pub struct $name { $($fields)* } }
         impl $name {
@@ -51,14 +52,13 @@ macro_rules! kind {
                 static PARSED: ::std::sync::OnceLock<$crate::__private::Schema> = ::std::sync::OnceLock::new();
                 PARSED.get_or_init(|| $crate::__private::Schema::parse($schema))
             }
-            fn definition() -> &'static str { Self::DEFINITION }
+            fn whole_schema() -> &'static str { $whole_schema }
             fn rules() -> &'static $crate::__private::Rules {
                 static RULES: ::std::sync::OnceLock<$crate::__private::Rules> = ::std::sync::OnceLock::new();
                 RULES.get_or_init(::std::default::Default::default)
             }
             fn rest(&self) -> &$crate::Unrecognized { &self.unrecognized }
             fn rest_mut(&mut self) -> &mut $crate::Unrecognized { &mut self.unrecognized }
-            $(fn has_placeholder_spec(&self) -> bool { <$spec as $crate::__private::Part>::is_placeholder(&self.spec) })?
         }
         impl $crate::Resource for $name {
             type DynamicType = ();

@@ -27,6 +27,7 @@ macro_rules! vault {
             spec: VaultSpec,
             definition: "",
             schema: $schema,
+            whole_schema: $schema,
         }
     };
 }
@@ -66,7 +67,7 @@ fn a_patch_has_the_changes_of_an_object_that_was_read() {
     let before = read(
         json!({ "metadata": { "name": "a", "labels": { "x": "1", "y": "2" } }, "spec": spec }),
     );
-    assert_eq!(merge_patch(&before, &before), json!({}));
+    assert_eq!(merge_patch(&before, &before).unwrap(), json!({}));
 
     let mut after = before.clone();
     after.metadata.labels.as_mut().unwrap().remove("x");
@@ -75,27 +76,47 @@ fn a_patch_has_the_changes_of_an_object_that_was_read() {
     after.spec.zones.as_mut().unwrap().pop();
     let spec = json!({ "copies": 0, "paused": null, "zones": ["a"] });
     assert_eq!(
-        merge_patch(&before, &after),
+        merge_patch(&before, &after).unwrap(),
         json!({ "metadata": { "labels": { "x": null } }, "spec": spec })
     );
 }
 
 #[test]
-fn a_patch_from_the_default_has_no_empty_values() {
-    let expected = json!({ "spec": { "paused": true } });
-    assert_eq!(
-        merge_patch(&Vault::default(), &Vault { spec: paused(), ..Vault::default() }),
-        expected
-    );
-    assert_eq!(
-        merge_patch(
-            &StrictVault::default(),
-            &StrictVault { spec: paused(), ..StrictVault::default() }
-        ),
-        expected
-    );
-    let from_template = Vault { template: Some("small".to_owned()), ..Vault::default() };
-    assert_eq!(merge_patch(&Vault::default(), &from_template), json!({ "template": "small" }));
+fn only_a_patch_that_replaces_a_list_has_a_precondition() {
+    let stored = |zones: Option<&[&str]>| {
+        let mut vault = read(json!({ "metadata": { "resourceVersion": "7" }, "spec": {} }));
+        vault.spec.zones = zones.map(|zones| zones.iter().map(ToString::to_string).collect());
+        vault
+    };
+    for (before, after, zones) in [
+        (Some(&["a"][..]), Some(&["a", "b"][..]), json!(["a", "b"])),
+        (None, Some(&["a"]), json!(["a"])),
+        (Some(&["a"]), None, Value::Null),
+    ] {
+        let expected =
+            json!({ "metadata": { "resourceVersion": "7" }, "spec": { "zones": zones } });
+        assert_eq!(merge_patch(&stored(before), &stored(after)), Ok(expected));
+    }
+
+    let before = stored(Some(&["a"]));
+    let mut after = before.clone();
+    after.spec.paused = Some(true);
+    assert_eq!(merge_patch(&before, &after), Ok(json!({ "spec": { "paused": true } })));
+}
+
+#[test]
+fn a_patch_cannot_start_from_an_empty_object() {
+    let after = Vault::new("a", paused());
+    let named = Vault { metadata: after.metadata.clone(), ..Vault::default() };
+    for before in [Vault::default(), named, Vault::new("a", VaultSpec::default())] {
+        let error = merge_patch(&before, &after).unwrap_err();
+        assert!(error.to_string().contains("read the object first"));
+    }
+    assert!(merge_patch(&StrictVault::default(), &StrictVault::new("a", paused())).is_err());
+
+    let stored = read(json!({ "metadata": { "name": "a", "resourceVersion": "7" } }));
+    let after = Vault { template: Some("small".to_owned()), ..stored.clone() };
+    assert_eq!(merge_patch(&stored, &after), Ok(json!({ "template": "small" })));
 }
 
 #[test]
@@ -104,5 +125,5 @@ fn a_patch_has_the_whole_spec_if_the_object_was_read_without_one() {
     let after = Vault { spec: paused(), template: None, ..before.clone() };
     let expected =
         json!({ "spec": { "bucket": "", "copies": 0, "paused": true }, "template": null });
-    assert_eq!(merge_patch(&before, &after), expected);
+    assert_eq!(merge_patch(&before, &after).unwrap(), expected);
 }

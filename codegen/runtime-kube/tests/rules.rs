@@ -17,23 +17,18 @@ kind! {
         pub template: Option<Value> = optional "template",
     }
     names: "example.com" "v1" "Disk" "disks" ClusterResourceScope,
-    definition: "
-spec:
-  versions:
-    - name: v1
-      schema:
-        openAPIV3Schema:
-          x-kubernetes-validations:
-            - rule: self.size < 100 || self.copies > 1
-          properties:
-            size:
-              x-kubernetes-validations:
-                - { rule: self % 2 == 0, message: sizes are even }
-                - { rule: self >= oldSelf, message: disks only grow }
-",
+    definition: "",
     schema: r#"{"properties":{"size":{"default":4},"server":{"format":"uri"},
         "template":{"x-kubernetes-embedded-resource":true,
             "properties":{"mode":{"nullable":true,"enum":["a"]}}}}}"#,
+    // Go writes the largest `uint64` like this `maximum`, which not every parser can read.
+    whole_schema: r#"{
+        "x-kubernetes-validations": [{ "rule": "self.size < 100 || self.copies > 1" }],
+        "properties": {
+            "copies": { "maximum": 18446744073709552000 },
+            "size": { "x-kubernetes-validations": [
+                { "rule": "self % 2 == 0", "message": "sizes are even" },
+                { "rule": "self >= oldSelf", "message": "disks only grow" }] } } }"#,
 }
 
 fn stored(size: i64) -> Disk {

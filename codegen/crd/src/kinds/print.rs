@@ -54,6 +54,8 @@ pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
         "\nconst SCHEMA: &str = {};\n",
         raw(&checks::text(&resource.version.schema))
     ));
+    let whole = &resource.version.schema_json;
+    printer.text.push_str(&format!("\nconst WHOLE_SCHEMA: &str = {whole:?};\n"));
 
     let title = format!(
         "The `{kind}` resource in `{group}/{}`, and its related types.",
@@ -104,7 +106,7 @@ impl Printer<'_> {
         }
         let path = format!("../../{}", copied.path);
         self.text.push_str(&format!(
-            "    definition: include_str!({path:?}),\n    schema: SCHEMA,\n}}\n"
+            "    definition: include_str!({path:?}),\n    schema: SCHEMA,\n    whole_schema: WHOLE_SCHEMA,\n}}\n"
         ));
     }
 

@@ -2,7 +2,7 @@
 
 use counterpart_crd::holds_definitions;
 
-use crate::{GREETINGS, edited, of_file, of_folder};
+use crate::{GREETINGS, edited, of_file, of_folder, with_properties};
 
 const MODULE: &str = "src/example_com/v1/greeting.rs";
 
@@ -107,4 +107,31 @@ fn invalid_input_is_an_error_with_its_place() {
         found.extend(output.diagnostics.lines().take(2).map(str::to_owned));
     }
     insta::assert_snapshot!(found.join("\n"));
+}
+
+#[test]
+fn a_scalar_that_kubernetes_reads_differently_is_reported() {
+    for (property, expected) in [
+        ("a: { type: integer, default: 0644 }", "reads `0644` as `420`"),
+        ("a: { type: integer, maximum: 1_000 }", "reads `1_000` as `1000`"),
+        ("a: { type: integer, minimum: -0x1F }", "reads `-0x1F` as `-31`"),
+        ("a: { type: integer, default: 0b11 }", "reads `0b11` as `3`"),
+        ("a: { type: boolean, default: yes }", "reads `yes` as `true`"),
+        ("a: { type: string, enum: [auto, Off] }", "reads `Off` as `false`"),
+        ("a: { type: string, default: 1234e5678 }", "`1234e5678` is too large"),
+        ("y: { type: integer }", "reads the key `y` as `true`"),
+        ("1.10: { type: integer }", "reads the key `1.10` as `1.1`"),
+    ] {
+        let diagnostics = of_file(&with_properties(property)).diagnostics;
+        assert!(diagnostics.contains("CP6004") && diagnostics.contains(expected), "{diagnostics}");
+    }
+
+    let unambiguous =
+        "'y': { type: string, enum: ['on', !!str off, 12:30:45, 2030-01-31, 1.2.3, -inf, nan] }
+        404: { type: number, enum: [0, 007, 089, 0x1F, 0o17, -1.50, .5, 1e3, 18446744073709552000] }
+        true: { type: boolean, default: False }
+        b:";
+    let block = "b:\n                  type: string\n                  description: |-\n                    no\n";
+    let diagnostics = of_file(&with_properties(unambiguous).replace("b:\n", block)).diagnostics;
+    assert!(!diagnostics.contains("CP6004") && !diagnostics.contains("error"), "{diagnostics}");
 }

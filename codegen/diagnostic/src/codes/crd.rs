@@ -34,4 +34,19 @@ crate::code::codes! {
     /// This code is retired, because generated types preserve everything that a
     /// CustomResourceDefinition allows. You can remove it from `accept`.
     INTERFACE_LOSES = "CP6003" "types cannot represent all objects of a kind";
+    /// Kubernetes reads some unquoted values and keys by the rules of YAML 1.1, so generated code
+    /// would disagree with the cluster.
+    ///
+    /// ```yaml
+    /// mode: { type: integer, default: 0644 }
+    /// power: { type: string, enum: [on, off] }
+    /// ```
+    ///
+    /// Write numbers in decimal, and quote strings:
+    ///
+    /// ```yaml
+    /// mode: { type: integer, default: 420 }
+    /// power: { type: string, enum: ["on", "off"] }
+    /// ```
+    AMBIGUOUS_SCALAR = "CP6004" "Kubernetes reads an unquoted value differently";
 }

@@ -30,16 +30,15 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Returns false if the definition certainly has no rule. It is cheap enough for each object
+    /// Returns false if the schema certainly has no rule. It is cheap enough for each object
     /// that is read.
     pub(crate) fn are_present<K: Kind>(&self) -> bool {
-        *self.are_present.get_or_init(|| K::definition().contains("x-kubernetes-validations"))
+        *self.are_present.get_or_init(|| K::whole_schema().contains("x-kubernetes-validations"))
     }
 
     /// The objects have their defaults. `old` is the one that `new` replaces, if that is known.
     pub(crate) fn violations<K: Kind>(&self, new: &Value, old: Option<&Value>) -> Vec<Violation> {
-        let compile =
-            || Compiled::new(crate::definition::schema(K::definition(), &K::version(&())));
+        let compile = || Compiled::new(crate::definition::schema::<K>());
         let compiled = self.compiled.get_or_init(compile);
         compiled.as_ref().map_or_default(|compiled| compiled.violations(new, old))
     }

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use counterpart_hub_protocol::error_text;
-use hub_crds::counterpart_kube::Violations;
+use hub_crds::counterpart_kube::{PatchError, Violations};
 use std::fmt;
 
 /// The reason why a provider cannot start, or cannot reach the objects of a tenant.
@@ -54,6 +54,12 @@ impl From<kube::Error> for Error {
 impl From<Violations> for Error {
     fn from(violations: Violations) -> Self {
         Self::Invalid(violations)
+    }
+}
+
+impl From<PatchError> for Error {
+    fn from(error: PatchError) -> Self {
+        Self::Configuration(error.to_string())
     }
 }
 

@@ -108,7 +108,10 @@ fn is_http_url(text: &str) -> bool {
 /// prints. There is at least one.
 pub(crate) fn read_objects(text: &str) -> Result<Vec<Value>, String> {
     let mut objects = Vec::new();
-    let documents = serde_saphyr::from_multiple::<Value>(text);
+    let mut options = serde_saphyr::Options::default();
+    // Kubernetes reads a file mode such as `0644` as octal.
+    options.legacy_octal_numbers = true;
+    let documents = serde_saphyr::from_multiple_with_options::<Value>(text, options);
     for mut document in
         documents.map_err(|error| error.to_string().trim_start_matches("error: ").to_owned())?
     {
@@ -122,4 +125,14 @@ pub(crate) fn read_objects(text: &str) -> Result<Vec<Value>, String> {
         return Err("expected a YAML document with `kind`, `metadata` and `spec`".to_owned());
     }
     Ok(objects)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    #[test]
+    fn a_leading_zero_means_octal() {
+        assert_eq!(super::read_objects("{ a: 0644, b: 0 }"), Ok(vec![json!({ "a": 420, "b": 0 })]));
+    }
 }

@@ -18,7 +18,7 @@ pub(crate) async fn reconcile(greeting: Greeting, workspace: Client) -> Result<A
     let mut updated = greeting.clone();
     updated.status.get_or_insert_default().message = Some(message);
     if updated != greeting {
-        let patch = Patch::Merge(merge_patch(&greeting, &updated));
+        let patch = Patch::Merge(merge_patch(&greeting, &updated)?);
         Api::<Greeting>::all(workspace)
             .patch_status(&greeting.name_any(), &PatchParams::default(), &patch)
             .await?;

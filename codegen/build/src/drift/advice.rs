@@ -23,6 +23,10 @@ counterpart_check::rules! {
     BORROWED_INPUT_ADDED = "borrowed-input-added", Breaks::IMPLEMENTATIONS, "Another crate's type gained a request property.";
     BORROWED_OUTPUT_ADDED = "borrowed-output-added", Breaks::IMPLEMENTATIONS, "Another crate's type gained a response property.";
     BORROWED_FIELD_ADDED = "borrowed-field-added", Breaks::IMPLEMENTATIONS, "Another crate's message gained a field.";
+    ERRORS_DECLARED = "errors-declared", Breaks::IMPLEMENTATIONS, "A method that could return any status now lists its errors.";
+    ERRORS_UNDECLARED = "errors-undeclared", Breaks::CALLERS, "A method that listed its errors can now return any status.";
+    STATUS_REMOVED = "status-removed", Breaks::SOURCE, "A standard service's method no longer lists an error.";
+    RESPONSE_STREAMED = "response-streamed", Breaks::SOURCE, "A method's response became a stream.";
     CUSTOM_TYPE_CHANGED = "custom-type-changed", Breaks::CALLERS, "A schema that a custom type replaces has changed.";
 }
 
@@ -73,13 +77,18 @@ const ADVICE: &[(&[&str], Sides, &str)] = &[
     (&["field-added", "required-added"], Client, "callers ignore it unless they read or set NAME"),
     (&["request-property-became-read-only"], Server, "check that handlers no longer store it"),
     (&["response-property-became-write-only"], Server, "check that handlers no longer return it"),
+    (&["errors-declared"], Server, "any other `Status` now becomes `INTERNAL`, so check the handler and `map_error`"),
+    (&["status-removed"], Server, "a `Status` for it now becomes `INTERNAL`, so check the handler and `map_error`"),
+    (&["response-streamed"], Client, "dropping the response now cancels the call, so check that callers read it to its end"),
     (&["status-missing"], Server, "declare it, or the handler can't send it"),
     (&["service-added"], Server, "it isn't served until you add it to the server"),
     (&["operation-moved"], Server, "check guards that select operations by tag"),
     (ADDED_ERRORS, Both, "check when handlers should return it, and how callers handle it"),
     (ADDED_ERRORS, Server, "handlers don't return it yet"),
     (ADDED_ERRORS, Client, "check how `?` and existing `match` arms handle it"),
-    (&["response-error-removed", "response-error-code-removed", "error-removed"], Server, "check that `map_error` no longer returns it"),
+    (&["response-error-removed", "response-error-code-removed"], Server, "check that `map_error` no longer returns it"),
+    (&["errors-undeclared"], Server, "a `Status` that used to become `INTERNAL` now reaches callers, so check the handler and `map_error`"),
+    (&["errors-declared", "errors-undeclared"], Client, "check how `?` and existing `match` arms handle them"),
     (&["error-property-added"], Server, "`because` may fill it in with a fixed value"),
     (&["request-enum-value-added", "request-variant-added", "enum-value-added"], Server, CHECK_WILDCARDS),
     (&["response-enum-value-added", "response-variant-added", "response-success-added", "enum-value-added"], Client, CHECK_WILDCARDS),
@@ -130,7 +139,7 @@ const COMPILE_ERRORS: &[&str] = &[
     "rust-name-changed", "rust-type-changed", "schema-removed", "unused-schema-changed",
     // Protos.
     "package-changed", "rust-path-changed", "service-removed",
-    "method-removed", "method-type-changed", "streaming-changed",
+    "method-removed", "method-type-changed", "streaming-changed", "streamed", "status-removed",
     "type-removed", "type-renamed", "payload-removed", "payload-renamed",
     "field-removed", "field-name-freed", "field-retired", "field-renamed",
     "cardinality-changed", "presence-changed", "oneof-changed", "oneof-renamed", "boxing-changed",

@@ -7,16 +7,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::Change;
+use counterpart_check::verdict::{Change, Rule};
 use counterpart_diagnostic::Sources;
 use counterpart_openapi::identifiers::snake;
 use counterpart_proto::Model;
 
-use super::advice::{BORROWED_FIELD_ADDED, RESPELLED, proto_rule};
+use super::advice::{
+    BORROWED_FIELD_ADDED, ERRORS_DECLARED, ERRORS_UNDECLARED, RESPELLED, RESPONSE_STREAMED,
+    STATUS_REMOVED, proto_rule,
+};
 use super::{Crate, Damaged, descriptors, openapi, respelled, validation};
 use crate::settings::Settings;
 
 const VALIDATION: &str = "src/validation.rs";
+/// The macro call that declares the errors of a standard service's method.
+const STANDARD_ERRORS: &str = "method_error! {";
 
 pub(super) fn changes(settings: &Settings, generated: &Crate<'_>) -> Result<Vec<Change>, Damaged> {
     let files = generated.product.files.iter();
@@ -90,6 +95,11 @@ fn descriptor_changes(
         if is_respelled_field(change) {
             change.rule = &RESPELLED;
         }
+        if change.rule.id == "streaming-changed"
+            && change.values.as_deref() == Some("response\0true")
+        {
+            change.rule = &RESPONSE_STREAMED;
+        }
         // The sentence about a method already names it.
         change.operations.retain(|method| *method != change.place);
         for method in &mut change.operations {
@@ -123,33 +133,56 @@ fn error_changes(old: &str, new: &str) -> Vec<Change> {
         }
     }
 
+    // A strict service's handlers can only return an error by its name.
+    let is_standard = new.contains(STANDARD_ERRORS);
+    let removal = if is_standard { &STATUS_REMOVED } else { proto_rule("error-removed") };
     let [before, after] = [old, new].map(error_enums);
-    for (own, other, rule, verb) in
-        [(&after, &before, "error-added", "added"), (&before, &after, "error-removed", "removed")]
-    {
-        for (name, variants) in own {
-            let Some(others) = other.get(name) else { continue };
-            let method = name.strip_suffix("Error").unwrap_or(name);
-            for variant in variants.iter().filter(|variant| !others.contains(variant)) {
-                let sentence = format!("error `{variant}` was {verb}");
-                changes.push(Change::new(proto_rule(rule), *name, sentence).operations([method]));
-            }
-        }
+    for (name, new) in &after {
+        let Some(old) = before.get(name) else { continue };
+        let method = name.strip_suffix("Error").unwrap_or(name);
+        let found = list_changes([old.as_deref(), new.as_deref()], removal).into_iter();
+        changes.extend(
+            found.map(|(rule, sentence)| Change::new(rule, *name, sentence).operations([method])),
+        );
     }
     changes
 }
 
-/// Returns the variants of each error enum in a file. A method that declares no errors has an alias
-/// instead, which counts as an empty enum.
-fn error_enums(source: &str) -> BTreeMap<&str, Vec<&str>> {
-    let mut enums = definitions(source, &["method_error! {", "errors! {"]);
-    for lines in enums.values_mut() {
-        *lines = lines.iter().filter_map(|line| Some(line.split_once('(')?.0)).collect();
+/// Returns a rule and a sentence for each change to a method's errors. `None` allows any status.
+fn list_changes(
+    lists: [Option<&[&str]>; 2],
+    removal: &'static Rule,
+) -> Vec<(&'static Rule, String)> {
+    match lists {
+        [None, None] => Vec::new(),
+        [None, Some(_)] => {
+            vec![(&ERRORS_DECLARED, "it can now only fail with declared errors".to_owned())]
+        }
+        [Some(_), None] => {
+            vec![(&ERRORS_UNDECLARED, "it no longer declares its errors".to_owned())]
+        }
+        [Some(old), Some(new)] => {
+            let added = new.iter().filter(|error| !old.contains(error));
+            let added = added
+                .map(|error| (proto_rule("error-added"), format!("error `{error}` was added")));
+            let removed = old.iter().filter(|error| !new.contains(error));
+            added
+                .chain(removed.map(|error| (removal, format!("error `{error}` was removed"))))
+                .collect()
+        }
     }
+}
+
+/// Returns the variants of each error enum in a file, or `None` for a method that declares no
+/// errors, and has an alias instead.
+fn error_enums(source: &str) -> BTreeMap<&str, Option<Vec<&str>>> {
+    let enums = definitions(source, &[STANDARD_ERRORS, "errors! {"]).into_iter();
+    let enums = enums.map(|(name, lines)| {
+        (name, Some(lines.iter().filter_map(|line| Some(line.split_once('(')?.0)).collect()))
+    });
 
     let aliases = source.lines().filter_map(|line| line.strip_prefix("pub type ")?.split_once(' '));
-    enums.extend(aliases.map(|(name, _)| (name, Vec::new())));
-    enums
+    enums.chain(aliases.map(|(name, _)| (name, None))).collect()
 }
 
 /// Returns the lines that define a type in each call of these runtime macros, by the type's name.

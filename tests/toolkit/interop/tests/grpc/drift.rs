@@ -49,7 +49,10 @@ const ROWS: &[Row] = &[
             "[methods.",
             "[methods.\"vault.Vault/Lock\"]\nerrors = [\"Aborted\"]\n[methods.",
         )],
-        server: &[Nothing, Listed("Lock: error `Aborted` was added")],
+        server: &[
+            Nothing,
+            Listed("Lock: it can now only fail with declared errors; any other `Status`"),
+        ],
         client: &[Code("E0004", "DocumentedError::Aborted(_)", "fn http_status")],
     },
     Row {
@@ -58,7 +61,12 @@ const ROWS: &[Row] = &[
             ", \"PermissionDenied\"]",
             "]\n[methods.\"vault.Vault/Lock\"]\nerrors = [\"PermissionDenied\"]",
         )],
-        server: &[Code("E0277", "PermissionDenied", "fn open")],
+        server: &[
+            Code("E0277", "PermissionDenied", "fn open"),
+            Listed(
+                "Open: error `PermissionDenied` was removed; a `Status` for it now becomes `INTERNAL`",
+            ),
+        ],
         client: &[Code("E0599", "PermissionDenied", "fn coins")],
     },
     Row {
@@ -71,7 +79,10 @@ const ROWS: &[Row] = &[
         name: "a response that becomes a stream",
         edits: &[("returns (Key)", "returns (stream Key)")],
         server: &[Code("E0050", "has 4", "fn lock")],
-        client: &[Code("E0609", "`id`", "fn lock")],
+        client: &[
+            Code("E0609", "`id`", "fn lock"),
+            Listed("response is now a stream; dropping the response now cancels the call"),
+        ],
     },
     Row {
         name: "a reworded comment",
@@ -85,8 +96,23 @@ const ROWS: &[Row] = &[
             "[methods.",
             "[methods.\"vault.Vault/Lock\"]\nerrors = [\"PermissionDenied\"]\n[methods.",
         )],
-        server: &[Listed("Lock: error `PermissionDenied` was added")],
-        client: &[Nothing, Listed("Lock: error `PermissionDenied` was added; check how `?`")],
+        server: &[Listed("Lock: it can now only fail with declared errors")],
+        client: &[
+            Nothing,
+            Listed("Lock: it can now only fail with declared errors; check how `?`"),
+        ],
+    },
+    Row {
+        name: "a first list of errors that's empty",
+        edits: &[("[methods.", "[methods.\"vault.Vault/Lock\"]\nerrors = []\n[methods.")],
+        server: &[Listed("any other `Status` now becomes `INTERNAL`")],
+        client: &[Listed("Lock: it can now only fail with declared errors")],
+    },
+    Row {
+        name: "a removed list of errors",
+        edits: &[("Open\"]\nerrors", "Lock\"]\nerrors")],
+        server: &[Listed("Open: it no longer declares its errors; a `Status` that used to become")],
+        client: &[Listed("Open: it no longer declares its errors; check how `?`")],
     },
     Row {
         name: "an error with another reason",

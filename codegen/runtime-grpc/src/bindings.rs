@@ -2,6 +2,8 @@
 //!
 //! They need no feature, because the code of a build script cannot know the features of this crate.
 
+use crate::field_guards::FieldGuards;
+
 /// The REST routes for a contract's methods. Generated crates export them as `REST_BINDINGS`.
 #[derive(Debug, Clone, Copy)]
 pub struct RestBindings {
@@ -9,6 +11,8 @@ pub struct RestBindings {
     pub file_descriptor_set: &'static [u8],
     #[doc(hidden)]
     pub bindings: &'static [Binding],
+    #[doc(hidden)]
+    pub field_guards: FieldGuards,
 }
 
 /// One rule, which the generator has checked.
@@ -30,9 +34,14 @@ pub struct Binding {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! rest_bindings {
-    ($set:ident; $($http_method:literal $template:literal => $path:literal $(body $body:literal)? $(response $response:literal)?,)*) => {
+    ($set:ident; $($routes:tt)*) => {{
+        const NO_GUARDS: $crate::__private::FieldGuards = $crate::__private::FieldGuards::NONE;
+        $crate::rest_bindings!($set with NO_GUARDS; $($routes)*)
+    }};
+    ($set:ident with $guards:ident; $($http_method:literal $template:literal => $path:literal $(body $body:literal)? $(response $response:literal)?,)*) => {
         $crate::RestBindings {
             file_descriptor_set: $set,
+            field_guards: $guards,
             bindings: &[$($crate::__private::Binding {
                 grpc_path: $path,
                 http_method: $http_method,

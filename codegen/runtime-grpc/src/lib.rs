@@ -126,6 +126,7 @@ mod call_labels;
 mod coverage;
 mod decoded_size;
 mod descriptor_set;
+mod field_guards;
 mod frames;
 mod interruption;
 // Only for generated code.
@@ -159,6 +160,7 @@ pub mod __private {
     pub use crate::bindings::Binding;
     pub use crate::coverage::served_by;
     pub use crate::descriptor_set::DescriptorPart;
+    pub use crate::field_guards::{Action, FieldGuards, Filter, MethodGuards};
     pub use crate::redacted::{Redacted, last_segment};
     pub use crate::strict::codec::{ClientCodec, OneResponseCodec};
     pub use crate::strict::problem::{ErrorFields, duration};

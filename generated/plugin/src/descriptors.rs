@@ -451,3 +451,15 @@ pub(super) const FILE_DESCRIPTOR_SET: &[u8] = counterpart_grpc::descriptor_set! 
 #[allow(dead_code, reason = "features can disable both sides")]
 pub(super) static MESSAGE_SIZES: counterpart_grpc::standard::__private::MessageSizes =
     counterpart_grpc::standard::__private::MessageSizes::new(FILE_DESCRIPTOR_SET);
+
+#[allow(dead_code, reason = "a feature can disable the server")]
+pub(super) static FIELD_GUARDS: counterpart_grpc::__private::FieldGuards =
+    counterpart_grpc::field_guards! {
+        input_only {
+        }
+        output_only {
+        }
+        "provider.v1.Provider" "Backup" {
+            enum 4 "classes" [0, 1, 2, 3, 4];
+        }
+    };

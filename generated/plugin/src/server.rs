@@ -197,6 +197,7 @@ pub struct ProviderAdapter<S> {
 pub fn provider<S: Provider>(handlers: S) -> provider_server::ProviderServer<ProviderAdapter<S>> {
     let adapter = ProviderAdapter { handlers: Arc::new(handlers) };
     counterpart_grpc::Server::new(adapter, &super::descriptors::MESSAGE_SIZES)
+        .guard_fields("provider.v1.Provider", &super::descriptors::FIELD_GUARDS)
 }
 
 impl<S: Provider> counterpart_grpc::server::Routes for ProviderAdapter<S> {

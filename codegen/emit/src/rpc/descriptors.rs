@@ -1,10 +1,12 @@
-//! The `descriptors` module: the compiled protos for server reflection, and the REST routes.
+//! The `descriptors` module: the compiled protos for server reflection, the REST routes, and the
+//! guarded fields.
 
 use counterpart_model::rpc::{HttpBinding, StandardService};
 use prost_types::FileDescriptorSet;
 
 use super::Input;
 use super::descriptor_set::print_descriptor_set;
+use super::field_guards::{has_field_guards, print_field_guards};
 use super::folder::{file, has_only_strict_services, sheet};
 use super::standard::path_literal;
 use crate::options::{File, Layout};
@@ -35,6 +37,9 @@ pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File
     }
     if !input.contract.standard_services.is_empty() || !input.contract.services.is_empty() {
         print_message_sizes(&mut sheet);
+    }
+    if has_field_guards(input) {
+        print_field_guards(input, &mut sheet);
     }
     file(input, "descriptors.rs", sheet)
 }
@@ -90,6 +95,8 @@ fn print_services(input: Input<'_>, sheet: &mut Sheet) {
 /// Prints `REST_BINDINGS`. The runtime can't read the routes from the descriptors, because
 /// `prost-types` drops custom options.
 fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
+    let guards = if has_field_guards(input) { " with FIELD_GUARDS" } else { "" };
+
     sheet.blank();
     template!(
         sheet,
@@ -97,7 +104,7 @@ fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
         /// The services' REST routes, based on their `google.api.http` options.
         pub const REST_BINDINGS: counterpart_grpc::RestBindings = \
             counterpart_grpc::rest_bindings! {{
-            FILE_DESCRIPTOR_SET;
+            FILE_DESCRIPTOR_SET{guards};
             {routes}
         }};
         ",

@@ -8,7 +8,7 @@
 //!   of a strict service, which uses Counterpart's proto options. `transport` has tonic's client.
 //! - `messages` runs prost, with help from `aliases`, `comments` and `stand_ins`. `json`,
 //!   `redacted` and `validation` implement additional traits for its types.
-//! - `root`, `manifest` and `descriptors` generate the rest of the crate.
+//! - `root`, `manifest`, `descriptors` and `field_guards` generate the rest of the crate.
 
 mod aliases;
 mod client;
@@ -18,6 +18,7 @@ mod descriptor_set;
 mod descriptors;
 mod error;
 mod event;
+mod field_guards;
 mod folder;
 mod json;
 mod manifest;

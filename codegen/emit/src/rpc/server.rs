@@ -3,6 +3,7 @@
 use counterpart_model::rpc::{Contract, Input as Sent, Method, Output};
 
 use super::error::error_type;
+use super::field_guards::print_setter;
 use super::folder::{ServiceFolder, sheet};
 use super::validation::RequestCheck;
 use super::{Input, rust_type, transport};
@@ -121,6 +122,7 @@ fn print_adapter(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet
             -> {tonic_module}::{tonic_name}Server<{name}Adapter<S>> {{
             let adapter = {name}Adapter {{ handlers: Arc::new(handlers) }};{NO_WRAP}
             counterpart_grpc::Server::new(adapter, &{shared}::descriptors::MESSAGE_SIZES){NO_WRAP}
+                {guards}
         }}
 
         impl<S: {name}> counterpart_grpc::server::Routes for {name}Adapter<S> {{
@@ -135,6 +137,7 @@ fn print_adapter(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet
             }}
         }}
         ",
+        guards => print_setter(input, shared, &service.name.wire, sheet),
         methods => for method in &service.methods {
             print_route(input, folder, method, sheet);
         },

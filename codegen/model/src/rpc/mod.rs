@@ -1,6 +1,7 @@
 //! Contracts in protocol buffers: services, messages, and the error codes of each method.
 
 mod error;
+mod field_guards;
 mod message;
 mod method;
 mod prost;
@@ -8,6 +9,7 @@ mod rules;
 mod standard;
 
 pub use error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
+pub use field_guards::{ClosedEnum, FieldGuards, Filter, FilterAction, MethodGuards};
 pub use message::{
     Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName,
 };
@@ -52,6 +54,7 @@ pub struct Contract {
     /// The contract's own enumerations.
     pub enums: Vec<Enum>,
     pub rules: Rules,
+    pub field_guards: FieldGuards,
 }
 
 /// A package with types.

@@ -5,6 +5,7 @@ mod clashes;
 mod cycles;
 mod detail;
 mod events;
+mod field_guards;
 mod ignored;
 mod imported_services;
 mod method;
@@ -21,10 +22,12 @@ mod types;
 use std::collections::{BTreeMap, HashMap};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::rpc::{Contract, HttpBinding, TypeName};
+use counterpart_model::rpc::{Contract, HttpBinding, TypeName, Validation};
 use counterpart_model::{ContractName, Version};
 use heck::{ToSnakeCase, ToUpperCamelCase};
-use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor, ServiceDescriptor};
+use prost_reflect::{
+    EnumDescriptor, FileDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor,
+};
 
 use self::cycles::Cycles;
 use self::paths::Paths;
@@ -112,6 +115,7 @@ pub(crate) fn lower(
         standard_services: standard,
         errors: standard::lower_errors(&lowering),
         rules: rules::lower(&lowering, &entries, &messages, diagnostics),
+        field_guards: field_guards::lower(&lowering, &entries),
         packages: lowering.paths.packages,
         messages,
         enums,
@@ -155,6 +159,15 @@ impl<'a> Lowering<'a> {
 
     fn service_name(&self, service: &ServiceDescriptor) -> &ServiceName {
         self.service_names.get(service.full_name()).expect("every selected service has a name")
+    }
+
+    fn validation(&self, method: &MethodDescriptor) -> Validation {
+        if self.declarations.is_validated_by_handler(method) {
+            return Validation::Handler;
+        }
+        self.options
+            .method(&method.options())
+            .map_or(Validation::Server, |option| option.validation)
     }
 
     fn message_name(&self, message: &MessageDescriptor) -> TypeName {

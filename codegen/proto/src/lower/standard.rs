@@ -6,7 +6,6 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{
     DeclaredError, Idempotency, Input, Output, StandardMethod, StandardService, TypeName,
-    Validation,
 };
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
@@ -79,8 +78,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     let declarations = &lowering.declarations;
     let index = |name: &str| declarations.errors.keys().position(|known| known == name);
     let option = lowering.options.method(&method.options());
-    let seconds = option.as_ref().map(|option| option.timeout_seconds);
-    let validation = option.map_or(Validation::Server, |option| option.validation);
+    let seconds = option.map(|option| option.timeout_seconds);
     let input = lowering.message_name(&method.input());
     let output = lowering.message_name(&method.output());
     StandardMethod {
@@ -94,11 +92,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
             .filter(|seconds| *seconds > 0)
             .map(|seconds| Duration::from_secs(seconds.into())),
         idempotency: idempotency(method),
-        validation: if declarations.is_validated_by_handler(method) {
-            Validation::Handler
-        } else {
-            validation
-        },
+        validation: lowering.validation(method),
         input: if method.is_client_streaming() { Input::Stream(input) } else { Input::One(input) },
         output: if method.is_server_streaming() {
             Output::Stream(output)

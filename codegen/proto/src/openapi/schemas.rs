@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, HashMap};
 
 use counterpart_model::rpc::{
-    Contract, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule, RuleGroup,
-    Scalar, ValueRules,
+    ClosedEnum, Contract, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule,
+    RuleGroup, Scalar, ValueRules,
 };
 use prost_reflect::{
     DescriptorPool, EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, ServiceDescriptor,
@@ -18,7 +18,7 @@ use super::integers::Integers;
 use super::keywords::{accepts_zero, add, restricted};
 use super::{Forms, any_of, described, evolving, reference};
 use crate::Model;
-use crate::lower::is_output_only;
+use crate::lower::{is_input_only, is_output_only};
 use crate::options::flag;
 use crate::place::FilePlaces;
 
@@ -52,6 +52,8 @@ pub(super) struct Schemas<'a> {
     pub(super) forms: Forms,
     /// The contract's messages by their full names.
     models: HashMap<&'a str, &'a Message>,
+    /// The enum fields that refuse unknown numbers, by their request's full name.
+    closed_enums: HashMap<String, &'a [ClosedEnum]>,
     pool: &'a DescriptorPool,
     files: BTreeMap<String, FilePlaces<'a>>,
     /// `shop.v1.` if all services are in this package, whose types then have short names.
@@ -70,8 +72,16 @@ impl<'a> Schemas<'a> {
             package.filter(|first| services.iter().all(|service| service.package_name() == *first));
         let contract = model.contract();
         let models = contract.rules.extern_messages.iter().chain(&contract.messages);
+        let closed_enums =
+            services.iter().flat_map(ServiceDescriptor::methods).filter_map(|method| {
+                let key =
+                    (method.parent_service().full_name().to_owned(), method.name().to_owned());
+                let enums = contract.field_guards.methods.get(&key)?.enums.as_slice();
+                (!enums.is_empty()).then(|| (method.input().full_name().to_owned(), enums))
+            });
         Self {
             contract,
+            closed_enums: closed_enums.collect(),
             forms,
             models: models.map(|model| (model.name.wire.as_str(), model)).collect(),
             pool,
@@ -218,7 +228,11 @@ impl<'a> Schemas<'a> {
 
     /// The schema of the value of a field. `usage` is that of the message that has the field.
     pub(super) fn field(&mut self, field: &FieldDescriptor, usage: Use, syntax: Syntax) -> Value {
-        let FieldRules { mut value, keys, elements, .. } = self.rules(field, usage);
+        let FieldRules { mut value, keys, mut elements, .. } = self.rules(field, usage);
+        if usage == Use::Request {
+            let rules = if field.is_list() { &mut elements } else { &mut value };
+            rules.rules.extend(self.closed_enum_rule(field));
+        }
         if self.must_be_set(field, usage) && !field.supports_presence() {
             value.skip_zero = false;
             let rule = value.rules.iter().all(accepts_zero).then(|| not_zero(field));
@@ -244,10 +258,15 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// Adds the comment and the deprecation of a field to its schema or parameter.
+    /// Adds a field's comment, deprecation and secrecy to its schema or parameter.
     pub(super) fn annotated(&self, mut object: Value, field: &FieldDescriptor) -> Value {
         if flag(&field.options(), "deprecated") {
             object["deprecated"] = true.into();
+        }
+        if self.is_secret(field) {
+            let schema =
+                if object.get("schema").is_some() { &mut object["schema"] } else { &mut object };
+            schema["x-counterpart"] = json!({ "secret": true });
         }
         described(object, self.docs(field.parent_file().name(), field.path()).as_deref())
     }
@@ -262,9 +281,13 @@ impl<'a> Schemas<'a> {
         self.must_be_set(field, usage) || (refuses_zero && !field.supports_presence())
     }
 
-    /// Returns true for a field that servers accept, but that clients have no reason to set.
+    /// Returns true for a field that servers omit, or that clients have no reason to set.
     pub(super) fn is_never_sent(&self, field: &FieldDescriptor, usage: Use) -> bool {
-        self.forms == Forms::Portable && usage != Use::Response && is_output_only(field)
+        if usage == Use::Response {
+            is_input_only(field) && !field.is_required()
+        } else {
+            self.forms == Forms::Portable && is_output_only(field)
+        }
     }
 
     /// The use of the message in a field.
@@ -278,8 +301,27 @@ impl<'a> Schemas<'a> {
         }
     }
 
+    fn is_secret(&self, field: &FieldDescriptor) -> bool {
+        match self.models.get(field.parent_message().full_name()) {
+            Some(model) => {
+                model.fields.iter().any(|one| one.number == field.number() && one.secret)
+            }
+            None => flag(&field.options(), "debug_redact"),
+        }
+    }
+
     fn must_be_set(&self, field: &FieldDescriptor, usage: Use) -> bool {
         self.rules(field, usage).required.is_some_and(|requirement| applies(requirement, usage))
+    }
+
+    /// Returns the rule that refuses an unknown enum number, if servers do that for this field.
+    fn closed_enum_rule(&self, field: &FieldDescriptor) -> Option<Rule> {
+        let request = field.parent_message().full_name();
+        let closed =
+            self.closed_enums.get(request)?.iter().find(|one| one.number == field.number())?;
+        let values = closed.values.iter().map(|value| Literal::Integer((*value).into()));
+        let arguments = vec![Literal::List(values.collect())];
+        Some(Rule { group: RuleGroup::Enum, name: "defined_only", arguments })
     }
 
     fn single(&mut self, kind: &Kind, rules: &ValueRules, usage: Use, syntax: Syntax) -> Value {
@@ -394,7 +436,8 @@ impl<'a> Schemas<'a> {
                     .map(|rule| (rule.fields.iter().filter_map(field).collect(), rule.required)),
             );
         }
-        for (fields, is_required) in choices {
+        for (mut fields, is_required) in choices {
+            fields.retain(|field| usage != Use::Response || !self.is_never_sent(field, usage));
             // A field that the path sets has no property.
             let is_complete =
                 fields.iter().all(|field| object["properties"].get(field.json_name()).is_some());

@@ -8,9 +8,15 @@ use std::sync::OnceLock;
 
 use prost_reflect::{DescriptorPool, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
 
+use crate::field_guards::FieldGuards;
+
 /// The table of each message in a pool, sorted by name length and name, and built on first use.
 #[derive(Debug)]
-pub(crate) struct Tables(Vec<Entry>);
+pub(crate) struct Tables {
+    entries: Vec<Entry>,
+    /// Only a server's tables know which fields are `INPUT_ONLY` or `OUTPUT_ONLY`.
+    pub(crate) guards: FieldGuards,
+}
 
 #[derive(Debug)]
 struct Entry {
@@ -42,6 +48,8 @@ pub(super) struct Field {
     pub(super) kind: Kind,
     pub(super) shape: Shape,
     pub(super) is_group: bool,
+    /// The field has no property while it's unset, even with `Unset::Write`.
+    pub(super) is_omitted_if_unset: bool,
     pub(super) oneof: Option<OneofDescriptor>,
     /// The numbers of the other fields in `oneof`.
     pub(super) alternatives: Vec<u32>,
@@ -101,6 +109,7 @@ macro_rules! new_field {
                 _ => Shape::Implicit,
             },
             is_group: $field.is_group(),
+            is_omitted_if_unset: false,
             oneof: None,
             alternatives: Vec::new(),
             oneof_bit: 0,
@@ -118,7 +127,7 @@ impl Tables {
         };
         let mut entries: Vec<_> = pool.all_messages().map(entry).collect();
         entries.sort_unstable_by(|left, right| left.compare(right.message.full_name()));
-        Self(entries)
+        Self { entries, guards: FieldGuards::NONE }
     }
 
     pub(super) fn message(&self, message: &MessageDescriptor) -> &Table {
@@ -154,12 +163,12 @@ impl Tables {
     }
 
     fn index(&self, full_name: &str) -> Option<usize> {
-        self.0.binary_search_by(|entry| entry.compare(full_name)).ok()
+        self.entries.binary_search_by(|entry| entry.compare(full_name)).ok()
     }
 
     #[inline]
     fn at(&self, index: usize) -> Option<&Table> {
-        let Entry { message, table, .. } = self.0.get(index)?;
+        let Entry { message, table, .. } = self.entries.get(index)?;
         Some(table.get_or_init(|| Table::new(message, self)))
     }
 }
@@ -252,5 +261,9 @@ fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {
     let alternatives = others.map(|other| other.number()).collect();
     let index = field.field_descriptor_proto().oneof_index;
     let oneof_bit = index.map_or(0, |index| 1_u64.rotate_left(index.cast_unsigned()));
-    Field { oneof, alternatives, oneof_bit, ..new_field!(field, tables) }
+    // A caller that sends a fetched resource back would erase the field with its default.
+    let holder = field.parent_message().full_name();
+    let is_omitted_if_unset =
+        oneof.is_some() || tables.guards.input_only.clears(holder, field.number());
+    Field { is_omitted_if_unset, oneof, alternatives, oneof_bit, ..new_field!(field, tables) }
 }

@@ -5,18 +5,21 @@ use std::marker::PhantomData;
 use std::pin::{Pin, pin};
 use std::task::{Context, Poll, Waker};
 
-use bytes::{Buf as _, Bytes};
+use bytes::{Buf as _, BufMut as _, Bytes};
 use futures_core::Stream;
 use http_body_util::Full;
 use prost::Message;
 use tonic::body::Body;
-use tonic::codec::{BufferSettings, Codec, CompressionEncoding, DecodeBuf, Decoder};
+use tonic::codec::{
+    BufferSettings, Codec, CompressionEncoding, DecodeBuf, Decoder, EncodeBuf, Encoder,
+};
 use tonic::codegen::http::{self, Method, StatusCode};
 use tonic::server::{Grpc, StreamingService};
 use tonic::{Request, Response, Status, Streaming};
 use tonic_prost::ProstEncoder;
 
-use super::{Count, MessageSettings};
+use super::{Count, MessageReader};
+use crate::field_guards::Filter;
 use crate::frames::Frame;
 use crate::shared_port::is_grpc;
 
@@ -42,13 +45,17 @@ pub(crate) fn refuse_unless_grpc<B>(request: &http::Request<B>) -> Option<Respon
     Some(Box::pin(std::future::ready(Ok(response))))
 }
 
-impl MessageSettings {
-    /// Returns tonic's side of a call. Pass it a [`Once`], and a request without its body.
+impl<Q> MessageReader<Q> {
+    /// Returns tonic's side of the call. Pass it a [`Once`], and the request without its body.
     pub(crate) fn responder<R: Message + 'static>(&self, count: Count) -> Grpc<ResponseCodec<R>> {
-        let mut grpc = Grpc::new(ResponseCodec(count, PhantomData));
-        grpc = self.accepted_encodings.iter().copied().fold(grpc, Grpc::accept_compressed);
-        grpc = self.sent_encodings.iter().copied().fold(grpc, Grpc::send_compressed);
-        self.max_response_size.into_iter().fold(grpc, Grpc::max_encoding_message_size)
+        let settings = &self.settings;
+        let name = self.guards.map(|guards| guards.response).filter(|name| !name.is_empty());
+        let filter = name.map(|name| (settings.field_guards.input_only, name));
+
+        let mut grpc = Grpc::new(ResponseCodec { count, filter, message: PhantomData });
+        grpc = settings.accepted_encodings.iter().copied().fold(grpc, Grpc::accept_compressed);
+        grpc = settings.sent_encodings.iter().copied().fold(grpc, Grpc::send_compressed);
+        settings.max_response_size.into_iter().fold(grpc, Grpc::max_encoding_message_size)
     }
 }
 
@@ -68,21 +75,52 @@ pub(super) fn unpack(
     }
 }
 
-pub(crate) struct ResponseCodec<R>(Count, PhantomData<fn(R)>);
+/// Encodes the responses of one call.
+pub(crate) struct ResponseCodec<R> {
+    count: Count,
+    /// The filter and the message's full name, if a response can have `INPUT_ONLY` fields.
+    filter: Option<(Filter, &'static str)>,
+    message: PhantomData<fn(R)>,
+}
 
 impl<R: Message + 'static> Codec for ResponseCodec<R> {
     type Encode = R;
     type Decode = Bytes;
-    type Encoder = ProstEncoder<R>;
+    type Encoder = Self;
     // It never sees a message, and tonic allocates nothing for it.
     type Decoder = Undecoded<0>;
 
-    fn encoder(&mut self) -> ProstEncoder<R> {
-        ProstEncoder::new(self.0.buffer())
+    fn encoder(&mut self) -> Self {
+        Self { ..*self }
     }
 
     fn decoder(&mut self) -> Undecoded<0> {
         Undecoded
+    }
+}
+
+impl<R: Message> Encoder for ResponseCodec<R> {
+    type Item = R;
+    type Error = Status;
+
+    fn encode(&mut self, message: R, buffer: &mut EncodeBuf<'_>) -> Result<(), Status> {
+        let Some((filter, name)) = self.filter else {
+            return ProstEncoder::new(self.buffer_settings()).encode(message, buffer);
+        };
+        let Some(filtered) = filter.apply(name, &message.encode_to_vec(), &[]) else {
+            tracing::error!(
+                response = name,
+                "failed to clear `INPUT_ONLY` fields, because the response is nested too deeply \
+                 or has a malformed `Any`"
+            );
+            return Err(Status::internal("internal error"));
+        };
+        buffer.put_slice(&filtered);
+        Ok(())
+    }
+
+    fn buffer_settings(&self) -> BufferSettings {
+        self.count.buffer()
     }
 }
 

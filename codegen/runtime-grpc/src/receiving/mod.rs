@@ -32,6 +32,7 @@ pub use self::codec::ResponseFuture;
 pub(crate) use self::codec::{Once, refuse_unless_grpc};
 pub(crate) use self::settings::{MessageSettings, message_setters};
 use crate::decoded_size::Direction;
+use crate::field_guards::MethodGuards;
 use crate::frames::Frame;
 pub(crate) use crate::standard::codec::Count;
 use crate::standard::codec::{Input, SHORT_MESSAGE, several_messages};
@@ -52,6 +53,8 @@ pub(crate) struct MessageReader<Q> {
     path: Option<PathAndQuery>,
     encoding: Option<CompressionEncoding>,
     decode: fn(Input<'_>) -> Result<Q, DecodeError>,
+    encode: fn(&Q) -> Vec<u8>,
+    guards: Option<&'static MethodGuards>,
     /// The status for a message that can't be decoded. gRPC prescribes `INTERNAL`.
     pub(crate) corrupt_code: Code,
     /// The latest message's share of [`MessageSettings::bounds`].
@@ -101,6 +104,8 @@ impl<Q: Message + Default> MessageReader<Q> {
             body: RequestBody::new(std::mem::take(request.body_mut()), &settings, pause, explain),
             count,
             decode: |input| Q::decode(input),
+            encode: Q::encode_to_vec,
+            guards: settings.field_guards.method(request.uri().path()),
             corrupt_code,
             bound: Reservation::for_request(Arc::clone(&settings.bounds)),
             last_size: 0,
@@ -111,7 +116,7 @@ impl<Q: Message + Default> MessageReader<Q> {
 }
 
 impl<Q> MessageReader<Q> {
-    /// Reads a request that isn't a stream to its end, and returns its message for `decode`.
+    /// Reads a request that isn't a stream to its end, and returns its message for `accept`.
     pub(crate) async fn only_message(&mut self) -> Result<Bytes, Status> {
         let message = poll_fn(|context| self.poll_encoded(context)).await?;
         let message = message.ok_or_else(|| Status::internal("the request has no message"))?;
@@ -121,7 +126,7 @@ impl<Q> MessageReader<Q> {
         }
     }
 
-    /// Reads a stream's next message for `decode`, and ends the charge for the previous one. Stop
+    /// Reads a stream's next message for `accept`, and ends the charge for the previous one. Stop
     /// after `None` or an error.
     pub(crate) fn poll_next(
         &mut self,
@@ -139,8 +144,46 @@ impl<Q> MessageReader<Q> {
         Poll::Ready(Ok(message))
     }
 
+    /// Decodes and validates a message, and applies the method's field guards.
+    #[inline]
+    pub(crate) fn accept(
+        &mut self,
+        encoded: Bytes,
+        check: impl FnOnce(&Q) -> Result<(), Status>,
+    ) -> Result<Q, Status> {
+        let guards = self.guards;
+        let enums = guards.filter(|guards| !guards.enums.is_empty());
+        // `decode` consumes the bytes. Its errors and the contract's own rules come first.
+        let enums = enums.map(|guards| guards.check_enums(&encoded));
+
+        let message = self.decode(encoded)?;
+        check(&message)?;
+        enums.transpose()?;
+        match guards.filter(|guards| !guards.request.is_empty()) {
+            Some(guards) => self.clear_output_only(message, guards),
+            None => Ok(message),
+        }
+    }
+
+    /// This follows validation, or a rule on an `OUTPUT_ONLY` field could refuse every request. It
+    /// encodes the message again, since the received bytes can have a `oneof` member that a later
+    /// one replaced, and that was never validated.
+    fn clear_output_only(&self, message: Q, guards: &MethodGuards) -> Result<Q, Status> {
+        let encoded = (self.encode)(&message);
+        let filter = self.settings.field_guards.output_only;
+        let filtered = filter.apply(guards.request, &encoded, guards.kept);
+        if filtered.as_ref() == Some(&encoded) {
+            return Ok(message);
+        }
+
+        drop((message, encoded));
+        let decoded =
+            filtered.and_then(|rest| (self.decode)(Input { rest: &rest, shared: None }).ok());
+        decoded.ok_or_else(|| Status::internal("failed to clear the request's output-only fields"))
+    }
+
     /// Charges the memory that a message will take, and then decodes it.
-    pub(crate) fn decode(&mut self, encoded: Bytes) -> Result<Q, Status> {
+    fn decode(&mut self, encoded: Bytes) -> Result<Q, Status> {
         let decoded_size = self.measure(&encoded)?;
         if decoded_size > 0 {
             self.body.charge(decoded_size)?;

@@ -7,6 +7,7 @@ use counterpart_core::guards::budget::{Budget, DEFAULT_LIMIT};
 use tonic::codec::CompressionEncoding;
 
 use crate::decoded_size::{DecodedLimit, MessageSizes};
+use crate::field_guards::FieldGuards;
 
 /// The share of a budget that [`MessageSettings::bounds`] has. A message can overshoot it once, and
 /// both together fit into the eighth that a budget keeps from requests.
@@ -19,6 +20,7 @@ pub(crate) struct MessageSettings {
     pub(crate) max_request_size: usize,
     pub(crate) max_response_size: Option<usize>,
     pub(crate) decoded_limit: DecodedLimit,
+    pub(crate) field_guards: FieldGuards,
     /// `None` leaves REST and Connect to their layer's timeout.
     pub(crate) body_timeout: Option<Duration>,
     pub(super) budget: Arc<Budget>,
@@ -44,6 +46,7 @@ impl MessageSettings {
             max_request_size: 4 << 20,
             max_response_size: None,
             decoded_limit: DecodedLimit::new(&NO_SIZES),
+            field_guards: FieldGuards::NONE,
             body_timeout: None,
             budget: Arc::clone(Budget::shared()),
             bounds: Budget::new(DEFAULT_LIMIT / BOUNDS_DIVISOR),
@@ -62,6 +65,13 @@ impl MessageSettings {
 /// Declares the setters of a server that has a `message_settings` method.
 macro_rules! message_setters {
     () => {
+        #[doc(hidden)]
+        #[must_use]
+        pub fn guard_fields(mut self, service: &str, all: &$crate::__private::FieldGuards) -> Self {
+            self.message_settings().field_guards = all.of_service(service);
+            self
+        }
+
         /// Accepts requests compressed with the given encoding.
         #[must_use]
         pub fn accept_compressed(mut self, encoding: tonic::codec::CompressionEncoding) -> Self {

@@ -66,7 +66,9 @@ impl Routes {
     pub(super) fn add(&mut self, contract: RestBindings) {
         let pool = crate::json::pool(contract.file_descriptor_set)
             .expect("the generator has compiled the protos");
-        let tables = Arc::new(Tables::new(&pool));
+        let mut tables = Tables::new(&pool);
+        tables.guards = contract.field_guards;
+        let tables = Arc::new(tables);
         for binding in contract.bindings {
             let route = Route::new(binding, &pool, Arc::clone(&tables));
             let route = Arc::new(route.expect("the generator has checked the rule"));

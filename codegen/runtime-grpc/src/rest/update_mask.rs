@@ -33,7 +33,8 @@ pub(super) fn check_derivable(
     Err(invalid_body(format_args!("it names no field to update, and `{name}` is empty")))
 }
 
-/// The record of the field `mask`, with the innermost properties of `json`.
+/// The record of the field `mask`, with the innermost properties of `json` that aren't
+/// `OUTPUT_ONLY`.
 pub(super) fn derive(
     tables: &Tables,
     mask: &FieldDescriptor,
@@ -41,10 +42,24 @@ pub(super) fn derive(
     json: &Json<'_>,
     limit: usize,
 ) -> Result<Vec<u8>, Status> {
-    let mut paths =
-        Paths { tables, text: String::new(), found: Vec::new(), retired: None, size: 0, limit };
+    let mut paths = Paths {
+        tables,
+        text: String::new(),
+        found: Vec::new(),
+        retired: None,
+        has_output_only: false,
+        size: 0,
+        limit,
+    };
     paths.visit("", &Scope::of_field(body), json)?;
-    let Paths { text, mut found, retired, .. } = paths;
+    let Paths { text, mut found, retired, has_output_only, .. } = paths;
+    if has_output_only && found.is_empty() && retired.is_none() {
+        let name = mask.json_name();
+        return Err(invalid_body(format_args!(
+            "it only has output-only fields, and `{name}` is empty"
+        )));
+    }
+
     let path = |range: &Range<usize>| text.as_bytes().get(range.clone()).unwrap_or_default();
     found.sort_unstable_by_key(path);
 
@@ -73,6 +88,7 @@ struct Paths<'t> {
     found: Vec<Range<usize>>,
     /// The path of the first retired field, which isn't among the others.
     retired: Option<String>,
+    has_output_only: bool,
     /// Each path repeats the names of its outer properties, so a small body can have a huge mask.
     size: usize,
     limit: usize,
@@ -107,6 +123,10 @@ impl Paths<'_> {
                 // fields.
                 let field = field
                     .ok_or_else(|| invalid_body(format!("{}: unknown field", inside(name))))?;
+                if self.tables.guards.output_only.clears(message.full_name(), field.number()) {
+                    self.has_output_only = true;
+                    continue;
+                }
                 // The reader skips a misspelled value of an enum, so its path in the mask would
                 // erase the field.
                 if field.kind().as_enum().is_some() {

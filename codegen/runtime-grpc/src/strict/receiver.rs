@@ -99,7 +99,7 @@ impl<Q> Receiver<Q> {
 }
 
 fn decode<Q>(reader: &mut MessageReader<Q>, encoded: Bytes, check: Check<Q>) -> Result<Q, Status> {
-    let message = reader.decode(encoded)?;
-    check(&message).map_err(|violations| Status::invalid_argument(violations.to_string()))?;
-    Ok(message)
+    reader.accept(encoded, |message| {
+        check(message).map_err(|violations| Status::invalid_argument(violations.to_string()))
+    })
 }

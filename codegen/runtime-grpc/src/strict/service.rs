@@ -157,9 +157,9 @@ impl Exchange {
         S: Stream<Item = Result<R, Status>> + Send + 'static,
         F: Future<Output = Result<Response<S>, Status>> + Send,
     {
-        let mut grpc = self.settings.responder::<R>(Count::Many);
         let mut reader = MessageReader::new(&mut self.request, requests, self.settings);
         reader.corrupt_code = Code::InvalidArgument;
+        let mut grpc = reader.responder::<R>(Count::Many);
         let service = Once(Some(move |head| serve(head, reader)));
         Box::pin(async move { Ok(grpc.streaming(service, self.request).await) })
     }

@@ -128,7 +128,7 @@ impl Checker {
     }
 
     #[inline]
-    pub(super) fn finish(self) -> Result<(), Violations> {
+    pub(crate) fn finish(self) -> Result<(), Violations> {
         if self.found.is_empty() {
             Ok(())
         } else {

@@ -9,6 +9,7 @@ fn main() {
     billing();
     evolution::generate();
     fastapi();
+    field_guards();
     grpc();
     library_client();
     validation();
@@ -25,6 +26,16 @@ fn billing() {
 /// A tolerant client from the document of `service.py`.
 fn fastapi() {
     Build::new("../fastapi/openapi.json").name("kilns").sides(Sides::Client).tolerant().compile();
+}
+
+/// Services with `INPUT_ONLY`, `OUTPUT_ONLY` and enum fields.
+fn field_guards() {
+    let protos = |name: &str| {
+        let build = Build::new(format!("../grpc/guards/{name}.proto"));
+        build.include("../grpc/guards").include("../protos")
+    };
+    protos("locks").compile();
+    protos("accounts").extern_package("locks", "crate::accounts::locks::types::locks").compile();
 }
 
 /// The services that the tests call.

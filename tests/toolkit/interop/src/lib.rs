@@ -6,6 +6,8 @@
 // Generated code has no unit tests, and would take long to compile a second time for those of the
 // other modules.
 #[cfg(not(test))]
+pub mod accounts;
+#[cfg(not(test))]
 pub mod archive;
 pub mod billing;
 #[cfg(not(test))]

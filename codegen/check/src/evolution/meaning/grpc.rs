@@ -29,6 +29,7 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
         name: _,
         version: _,
         version_span: _,
+        field_guards: _,
     } = contract;
     let outside = graph.add(Node::default());
     let mut builder = Builder { contract, graph, types: BTreeMap::new(), waiting: Vec::new() };

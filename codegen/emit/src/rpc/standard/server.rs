@@ -7,6 +7,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
 use crate::rpc::descriptors::MESSAGE_SIZES;
+use crate::rpc::field_guards::print_setter;
 use crate::rpc::validation::RequestCheck;
 
 /// An `impl<H: bound> Handlers for ty` whose methods call the same method on `H`.
@@ -201,6 +202,7 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
         /// client in tests.
         pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {{
             grpc::Server::new(Routes(handlers), &{MESSAGE_SIZES})
+                {guards}
         }}
 
         counterpart_grpc::routes! {{
@@ -209,6 +211,7 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
             }}
         }}
         ",
+        guards => print_setter(input, "super::super", &service.name.wire, sheet),
         routes => for method in &service.methods {
             print_route(input, method, sheet);
         },

@@ -28,7 +28,7 @@ pub enum Unset {
     /// They have no property, which is the canonical form.
     Omit,
     /// As in grpc-gateway, they are `null` if they have presence, and else their default. Fields of
-    /// a `oneof` and `optional` fields of proto3 are omitted.
+    /// a `oneof`, `optional` fields of proto3 and a server's `INPUT_ONLY` fields are omitted.
     Write,
 }
 
@@ -218,7 +218,7 @@ impl<'a> EncodedJson<'a> {
         map: &mut M,
     ) -> Result<(), M::Error> {
         let json = FieldJson { field, records, style: self.style };
-        let is_wanted = self.style.unset == Unset::Write && field.oneof.is_none();
+        let is_wanted = self.style.unset == Unset::Write && !field.is_omitted_if_unset;
         let name = match self.style.spelling.names {
             Names::Json => &field.json_name,
             Names::Proto => &field.name,

@@ -198,6 +198,7 @@ impl Call {
     /// The status that ends the response, with all metadata that has not been sent. `None` stands
     /// for a plain `OK`.
     pub(super) fn final_status(&self, error: Option<Status>) -> Option<Status> {
+        let error = error.map(|status| self.settings().messages.field_guards.clear_details(status));
         if let Some(status) = &error {
             record_standard(self, status);
             self.label_error(status.code(), || self.declared_error(status));

@@ -172,7 +172,7 @@ impl Exchange {
         let uri = request.uri().clone();
         let messages =
             MessageReader::new(&mut request, shape.requests, Arc::clone(&settings.messages));
-        let mut grpc = settings.messages.responder::<R>(shape.responses);
+        let mut grpc = messages.responder::<R>(shape.responses);
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let span_labels = span.is_open().then(|| Arc::clone(naming.labels.get_or_insert_default()));
         let admit = move |request: Request<()>| async move {
@@ -212,8 +212,7 @@ async fn only_message<Q>(
     check: Check<Q>,
 ) -> Result<Q, Status> {
     let encoded = reader.only_message().await?;
-    let message = reader.decode(encoded)?;
-    check(&message)?;
+    let message = reader.accept(encoded, check)?;
     call.progress().end_request(reader.into_charge());
     Ok(message)
 }

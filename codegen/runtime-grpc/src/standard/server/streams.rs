@@ -84,7 +84,7 @@ impl<Q> Receiver<Q> {
 
         let Some(reader) = &mut self.reader else { return Poll::Ready(Ok(None)) };
         let decoded = match ready!(reader.poll_next(context)) {
-            Ok(Some(encoded)) => reader.decode(encoded),
+            Ok(Some(encoded)) => reader.accept(encoded, self.check),
             Ok(None) => {
                 if let Some(reader) = self.reader.take() {
                     self.call.progress().end_request(reader.into_charge());
@@ -94,16 +94,13 @@ impl<Q> Receiver<Q> {
             Err(status) => Err(status),
         };
         let status = match decoded {
-            Ok(message) => match (self.check)(&message) {
-                Ok(()) => {
-                    #[cfg(feature = "cel")]
-                    {
-                        self.must_pause = crate::validation::cel::take_pause();
-                    }
-                    return Poll::Ready(Ok(Some(message)));
+            Ok(message) => {
+                #[cfg(feature = "cel")]
+                {
+                    self.must_pause = crate::validation::cel::take_pause();
                 }
-                Err(status) => status,
-            },
+                return Poll::Ready(Ok(Some(message)));
+            }
             Err(status) => status,
         };
         Poll::Ready(Err(self.reject(status)))

@@ -6,6 +6,7 @@ mod connect_errors;
 mod declarations;
 mod drift;
 mod etcd;
+mod field_guards;
 mod guide;
 mod interop;
 mod library;

@@ -1,0 +1,147 @@
+//! Copies an encoded message without some of its fields.
+
+use prost::encoding::{WireType, encode_key, encode_varint, encoded_len_varint};
+
+use super::records::Record;
+
+/// The value of an `Any` can be nested to any depth. prost refuses messages from a depth of 100.
+const MAX_DEPTH: usize = 128;
+
+/// The action for each affected field, sorted by its message's full name and its number.
+#[derive(Debug, Clone, Copy)]
+pub struct Filter(pub &'static [(&'static str, u32, Action)]);
+
+/// What a [`Filter`] does to a field.
+#[derive(Debug, Clone, Copy)]
+pub enum Action {
+    /// Drops the field.
+    Clear,
+    /// Replaces a proto2 `required` field, which receivers insist on, with this encoded default.
+    Reset(&'static [u8]),
+    /// Filters the field's message, which has this full name.
+    Enter(&'static str),
+    /// Filters the value of an `Any`.
+    Unpack,
+}
+
+impl Filter {
+    /// Filters an encoded message, except for the `kept` fields. Returns `None` if the message is
+    /// malformed or too deep.
+    pub(crate) fn apply(
+        self,
+        message: &str,
+        encoded: &[u8],
+        kept: &[(&str, u32)],
+    ) -> Option<Vec<u8>> {
+        let mut pass = Pass { filter: self, kept, out: Vec::with_capacity(encoded.len()) };
+        pass.message(message, encoded, 0)?;
+        Some(pass.out)
+    }
+
+    /// Returns true if the field itself is marked, rather than one inside it.
+    #[cfg(feature = "serde")]
+    pub(crate) fn clears(self, message: &str, number: u32) -> bool {
+        matches!(self.of_message(message).action(number), Some(Action::Clear | Action::Reset(_)))
+    }
+
+    fn of_message(self, message: &str) -> Self {
+        let (_, rest) = self.0.split_at(self.0.partition_point(|(own, ..)| *own < message));
+        Self(rest.split_at(rest.iter().take_while(|(own, ..)| *own == message).count()).0)
+    }
+
+    /// Finds a field in the filter of a single message.
+    fn action(self, number: u32) -> Option<Action> {
+        self.0.iter().find(|(_, own, _)| *own == number).map(|(.., action)| *action)
+    }
+}
+
+/// One run of a filter.
+struct Pass<'k> {
+    filter: Filter,
+    kept: &'k [(&'k str, u32)],
+    out: Vec<u8>,
+}
+
+impl Pass<'_> {
+    fn message(&mut self, name: &str, encoded: &[u8], depth: usize) -> Option<()> {
+        let fields = self.filter.of_message(name);
+        if fields.0.is_empty() {
+            self.out.extend_from_slice(encoded);
+            return Some(());
+        }
+        if depth > MAX_DEPTH {
+            return None;
+        }
+
+        let is_any = matches!(fields.0, [(.., Action::Unpack)]);
+        let packed = if is_any { packed_type(encoded)? } else { "" };
+        let mut rest = encoded;
+        while let Some(record) = Record::take(&mut rest) {
+            let action = fields.action(record.number);
+            match action.filter(|_| !self.kept.contains(&(name, record.number))) {
+                None => self.out.extend_from_slice(record.bytes),
+                Some(Action::Clear) => {}
+                Some(Action::Reset(default)) => self.out.extend_from_slice(default),
+                Some(Action::Enter(inner)) => self.nested(inner, &record, depth)?,
+                Some(Action::Unpack) => self.nested(packed, &record, depth)?,
+            }
+        }
+        rest.is_empty().then_some(())
+    }
+
+    fn nested(&mut self, name: &str, record: &Record<'_>, depth: usize) -> Option<()> {
+        encode_key(record.number, record.wire_type, &mut self.out);
+        let start = self.out.len();
+        self.message(name, record.content, depth + 1)?;
+
+        match record.wire_type {
+            WireType::StartGroup => encode_key(record.number, WireType::EndGroup, &mut self.out),
+            WireType::LengthDelimited => {
+                let length = (self.out.len() - start) as u64;
+                encode_varint(length, &mut self.out);
+                self.out.get_mut(start..)?.rotate_right(encoded_len_varint(length));
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+}
+
+/// Returns the full name in the URL of an encoded `Any`.
+fn packed_type(mut any: &[u8]) -> Option<&str> {
+    let records = std::iter::from_fn(|| Record::take(&mut any));
+    let url = records.filter(|record| record.number == 1).last().map_or(&[][..], |url| url.content);
+    str::from_utf8(url).ok()?.rsplit('/').next()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Action::{Clear, Enter};
+    use super::*;
+
+    const NODES: Filter = Filter(&[("Node", 1, Clear), ("Node", 2, Enter("Node"))]);
+
+    #[test]
+    fn lengths_shrink_and_unknown_fields_stay() {
+        let secret = [&b"\x0a\xc8\x01"[..], &[7; 200]].concat();
+        let node =
+            [b"\x12\xcd\x01", &secret[..], b"\x18\x05", b"\x13\x08\x01\x18\x06\x14"].concat();
+        let filtered = NODES.apply("Node", &node, &[]).unwrap();
+        assert_eq!(filtered, b"\x12\x02\x18\x05\x13\x18\x06\x14");
+    }
+
+    #[test]
+    fn a_malformed_or_deep_message_is_refused() {
+        assert_eq!(NODES.apply("Node", b"\x12\x02\x0a\x05", &[]), None);
+
+        let nest = |depth| {
+            (0..depth).fold(Vec::new(), |inner, _| {
+                let mut outer = Vec::new();
+                prost::encoding::bytes::encode(2, &inner, &mut outer);
+                outer
+            })
+        };
+        assert_eq!(NODES.apply("Node", &nest(MAX_DEPTH), &[]), Some(nest(MAX_DEPTH)));
+        assert_eq!(NODES.apply("Node", &nest(MAX_DEPTH + 1), &[]), None);
+    }
+}

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use counterpart_build::{Build, Sides};
 use counterpart_interop_tests::accounts::accounts::{self, Client, GetUserError};
 use counterpart_interop_tests::accounts::grpc::{
-    self, Call, CallError, Failure, Receiver, Sender, StatusError,
+    self, Call, CallError, Failure, Receiver, Responses, StatusError,
 };
 use counterpart_interop_tests::accounts::locks::types::locks::{Key, Lock, lock::Dial};
 use counterpart_interop_tests::accounts::registry::{self, operations};
@@ -40,7 +40,8 @@ impl accounts::Handlers for Store {
         }
     }
 
-    async fn watch_user(&self, _: Call, _: Name, users: Sender<User>) -> Outcome<()> {
+    async fn watch_user(&self, _: Call, _: Name, users: Responses<'_, User>) -> Outcome<()> {
+        let users = users.open();
         users.send(stored(SECRET)).await?;
         users.send(stored(SECRET)).await?;
         Err(problem::Taken::new("taken", stored(SECRET)).into())

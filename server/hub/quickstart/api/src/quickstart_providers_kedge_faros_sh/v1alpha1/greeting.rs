@@ -20,6 +20,7 @@ kind! {
     status: GreetingStatus,
     definition: include_str!("../../../definitions/greetings.yaml"),
     schema: SCHEMA,
+    whole_schema: WHOLE_SCHEMA,
 }
 
 structure! {
@@ -64,3 +65,5 @@ const SCHEMA: &str = r#"{"type":"object","required":["spec"],"properties":{
         "tone":{"type":"string","default":"friendly","enum":["friendly","formal"]}}},
       "status":{"type":"object","properties":{
         "message":{"type":"string"}}}}}"#;
+
+const WHOLE_SCHEMA: &str = "{\"description\":\"A request for a greeting.\",\"type\":\"object\",\"required\":[\"spec\"],\"properties\":{\"spec\":{\"description\":\"The greeting that the tenant wants.\",\"type\":\"object\",\"required\":[\"recipient\"],\"properties\":{\"recipient\":{\"description\":\"The person to greet.\",\"type\":\"string\",\"minLength\":1,\"maxLength\":80},\"tone\":{\"description\":\"The style of the message.\",\"type\":\"string\",\"enum\":[\"friendly\",\"formal\"],\"default\":\"friendly\"}}},\"status\":{\"description\":\"The result of the controller.\",\"type\":\"object\",\"properties\":{\"message\":{\"description\":\"The complete greeting.\",\"type\":\"string\"}}}}}";

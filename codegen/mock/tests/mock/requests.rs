@@ -145,3 +145,34 @@ async fn a_parameter_keeps_its_read_only_properties() {
         assert_eq!(send(&mock, &format!("GET /?{key}=x")).await.status, 400, "{key}");
     }
 }
+
+#[tokio::test]
+async fn a_scalar_variant_does_not_hide_the_tag_of_the_others() {
+    let tagged = |kind: &str, size: &str| {
+        format!(
+            "{{ type: object, required: [kind, {size}], \
+             properties: {{ kind: {{ const: {kind} }}, {size}: {{ type: integer }} }} }}"
+        )
+    };
+    let shapes = [("dot", "x"), ("line", "length"), ("box", "width"), ("ring", "radius")];
+    let shapes = shapes.map(|(kind, size)| tagged(kind, size));
+    let (all, two) = (shapes.join(", "), shapes[2..].join(", "));
+    let colors = "{ type: object, required: [name], properties: { name: { enum: [red, blue] } } }, \
+                  { type: object, required: [rgb], properties: { rgb: { type: integer } } }";
+
+    for (objects, value, expected) in [
+        (&*all, r#"{"kind":"ring"}"#, "/a/radius is required"),
+        (&all, r#"{"kind":"ring","x":1}"#, "/a/radius is required"),
+        (&all, r#"{"kind":"ring","radius":"1"}"#, "/a/radius must be a number"),
+        (&two, r#"{"kind":"ring"}"#, "/a/radius is required"),
+        (&two, r#"{"radius":1}"#, "(2: /kind is required, 3: /kind is required)"),
+        (&two, r#"{"kind":"rign"}"#, "(2: /kind must be"),
+        (colors, r#"{"name":"pink"}"#, "2: /name must be"),
+    ] {
+        let union = format!("properties: {{ a: {{ oneOf: [{{ type: string }}, {objects}] }} }}");
+        let request = format!("POST /\nContent-Type: application/json\n\n{{\"a\":{value}}}");
+        let reply = send(&with_body("application/json", &union), &request).await;
+        assert_eq!(reply.status, 400);
+        assert!(reply.text().contains(expected), "{value}: {}", reply.text());
+    }
+}

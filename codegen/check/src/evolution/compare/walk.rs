@@ -12,7 +12,7 @@ use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb, Wording};
 use super::explored::Pair;
 use super::regrouping::{QueryNames, Regrouping};
-use super::{Comparison, Pairing, Site};
+use super::{Comparison, Pairing, Site, tags};
 
 /// Maximum number of steps within a site. References to places other than components can nest
 /// without end.
@@ -85,12 +85,18 @@ impl<'c, 'g> Walk<'c, 'g> {
             return self.record(nodes, location, Edit::Unknown, &text);
         }
         let flow = location.flow.with_proof(Values::new(self.comparison).of_conditions(nodes));
-        let location = &self.facts(nodes, Location { flow, ..location.clone() });
+        let variants = tags::pair_variants(self.comparison.graph, [old, new]);
+        let ignored = variants.is_some().then_some(Topic::Discriminator);
+        let location = &self.facts(nodes, ignored.as_ref(), Location { flow, ..location.clone() });
         let mut parts: BTreeSet<&Part> = old.parts.keys().chain(new.parts.keys()).collect();
         if matches!(new.role, Role::Operation { .. }) {
             self.codes(nodes, location, &mut parts);
             self.moved_parameters(nodes, location, &mut parts);
             self.regrouped_parameters(nodes, location, &mut parts);
+        }
+        if let Some(variants) = variants {
+            parts.retain(|part| !part.is_variant());
+            self.tagged_variants(nodes, variants, location);
         }
         self.renamed_fields(nodes, location, &mut parts);
         for part in parts {
@@ -99,13 +105,19 @@ impl<'c, 'g> Walk<'c, 'g> {
     }
 
     /// Notes the facts and remarks that differ, and returns the location for the parts.
-    fn facts(&mut self, nodes: [NodeId; 2], location: Location) -> Location {
+    fn facts(
+        &mut self,
+        nodes: [NodeId; 2],
+        ignored: Option<&Topic>,
+        location: Location,
+    ) -> Location {
         let [old, new] = nodes.map(|node| self.node(node));
         if old.facts == new.facts && old.remarks == new.remarks {
             return location;
         }
 
-        let differences = words::differences(&old.facts, &new.facts);
+        let mut differences = words::differences(&old.facts, &new.facts);
+        differences.retain(|fact| Some(&fact.topic) != ignored);
         let remarks = words::differences(&old.remarks, &new.remarks);
         if !remarks.is_empty() {
             self.mark_as_differing();
@@ -191,11 +203,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         for [(_, old), (part, new)] in pairing.pairs {
             self.pair(part, holders, [old, new], location);
         }
-        for (unpaired, verb) in [(pairing.gone, Verb::Removed), (pairing.come, Verb::Added)] {
-            for (part, node) in unpaired {
-                self.unpaired(part, holders, (node, verb), location);
-            }
-        }
+        self.leftovers(holders, [pairing.gone, pairing.come], location);
     }
 
     /// Compares regrouped query parameters by their names on the wire, and removes them from
@@ -220,6 +228,36 @@ impl<'c, 'g> Walk<'c, 'g> {
                 [Some(old), None] => self.unpaired(part, holders, (old, Verb::Removed), location),
                 [None, Some(new)] => self.unpaired(part, holders, (new, Verb::Added), location),
                 [None, None] => {}
+            }
+        }
+    }
+
+    /// Compares the variants of a union that gained or lost a discriminator, but kept its tags.
+    fn tagged_variants(
+        &mut self,
+        unions: [NodeId; 2],
+        variants: Pairing<tags::Listed<'g>>,
+        location: &Location,
+    ) {
+        self.mark_as_differing();
+        for [(part, old), (new_part, new)] in variants.pairs {
+            // Only variants without a discriminator can overlap.
+            let part = if matches!(part, Part::Variant(_)) { new_part } else { part };
+            self.pair(part, unions, [old, new], location);
+        }
+        self.leftovers(unions, [variants.gone, variants.come], location);
+    }
+
+    /// Notes the nodes that only the old version has, and those that only the new one has.
+    fn leftovers(
+        &mut self,
+        holders: [NodeId; 2],
+        [gone, come]: [Vec<(&Part, NodeId)>; 2],
+        location: &Location,
+    ) {
+        for (unpaired, verb) in [(gone, Verb::Removed), (come, Verb::Added)] {
+            for (part, node) in unpaired {
+                self.unpaired(part, holders, (node, verb), location);
             }
         }
     }
@@ -284,6 +322,8 @@ impl<'c, 'g> Walk<'c, 'g> {
             self.record(holders, location, Edit::VariantsMoved, &text);
         }
         pairing.by(|node| self.name(node).map(Component::name));
+        let graph = self.comparison.graph;
+        pairing.by(|node| Some(tags::of_variant(graph, node)).filter(|tags| !tags.is_empty()));
         pairing.by_unique(|node| (self.name(node).is_some(), self.type_of(node)));
         // One edit of a shared schema can change all variants that contain it. They usually keep
         // their order.

@@ -66,7 +66,7 @@ impl Dropped {
         self.0.as_ref().map_or(0, |region| region.bytes)
     }
 
-    fn contains(&self, node: u32) -> bool {
+    pub(super) fn contains(&self, node: u32) -> bool {
         let mut regions = self.0.as_slice();
         loop {
             let at = regions.partition_point(|region| region.range.end <= node);

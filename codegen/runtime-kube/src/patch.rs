@@ -15,7 +15,8 @@ use crate::kind::{Kind, to_json};
 ///
 /// A list can only be replaced entirely, so a patch that changes one contains `before`'s
 /// `resourceVersion`. If the object has changed since, the API server responds with 409 instead of
-/// erasing another writer's items. Read the object again then, as a controller's retry does.
+/// erasing another writer's items. Read the object again then, as a controller's retry does. An
+/// object that you built yourself has no version, so its patch has no such precondition.
 ///
 /// # Errors
 ///

@@ -95,9 +95,7 @@ fn descriptor_changes(
         if is_respelled_field(change) {
             change.rule = &RESPELLED;
         }
-        if change.rule.id == "streaming-changed"
-            && change.values.as_deref() == Some("response\0true")
-        {
+        if is_response_streamed(change) {
             change.rule = &RESPONSE_STREAMED;
         }
         // The sentence about a method already names it.
@@ -146,6 +144,12 @@ fn error_changes(old: &str, new: &str) -> Vec<Change> {
         );
     }
     changes
+}
+
+/// Returns true if a method's single response has become a stream.
+fn is_response_streamed(change: &Change) -> bool {
+    let streamed = Change::new(proto_rule("streaming-changed"), "", "").values("response", true);
+    change.rule == streamed.rule && change.values == streamed.values
 }
 
 /// Returns a rule and a sentence for each change to a method's errors. `None` allows any status.

@@ -60,8 +60,7 @@ impl Comparison {
                 Err(Obstacle::New(message("new version has errors")))
             }
             None => Err(Obstacle::Old(message("old version has errors"))),
-            // A reference that was broken before must not block every later change, nor the one
-            // that repairs it.
+            // A reference that was broken before must not block every later change.
             Some(_) if new.faults.len() > old.faults.len() => {
                 Err(Obstacle::New(message("new version has broken references")))
             }

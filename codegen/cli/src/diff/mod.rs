@@ -71,8 +71,9 @@ pub(crate) struct Diff {
     ///
     /// A crate's accept file is the `accepted-changes.txt` next to its `counterpart.toml`. A crate
     /// without that file is reported, but never fails. With it, only lines that OLD doesn't have
-    /// accept a change, and the crate also fails if git can't supply its old files. New and removed
-    /// crates, and old versions with errors, are only reported. Types-only crates are skipped.
+    /// accept a change, and the crate also fails if neither its old contract nor its old
+    /// `openapi.json` can be read. New and removed crates are only reported. Types-only crates are
+    /// skipped.
     ///
     /// `--format json` prints an object with `fails` and `crates`. Each crate has `name`, `path`,
     /// `old_path`, `accept_file`, `fails`, `error`, the usual `report`, and a `status` of

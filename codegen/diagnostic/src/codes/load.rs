@@ -341,7 +341,7 @@ crate::code::codes! {
     /// A definition is an object in which most keys are those that OpenAPI defines for the
     /// reference's position, or a map or list of such objects. Extensions aren't counted, and keys
     /// that are usual in configuration files, such as `name` and `url`, aren't enough on their own.
-    /// For a file that is one schema, half of its keys are enough, or `type` and another keyword.
+    /// For a file that is one schema, half of its keys are enough, or `type` and a constraint.
     /// This is an error where a definition is needed, as for a schema.
     ///
     /// Move a description to a Markdown file, and an example into the document.

@@ -84,7 +84,7 @@ pub(super) fn is_only_type(root: Node<'_>) -> bool {
 
 /// Returns true for a whole file that is a schema with other tools' keywords, such as `enumNames`.
 /// It vouches for nothing else, so its known keys needn't be the majority: half of them are enough,
-/// or a JSON type and one more.
+/// or a JSON type and a keyword such as `maxLength`.
 pub(super) fn is_schema_file(root: Node<'_>) -> bool {
     let counted = root.members().filter(|entry| !entry.name.starts_with("x-"));
     let (known, others): (Vec<_>, Vec<_>) =
@@ -92,10 +92,12 @@ pub(super) fn is_schema_file(root: Node<'_>) -> bool {
     let is_specific = |entry: &Member<'_>| {
         !matches!(entry.name, "description" | "title") && !is_generic(entry.value)
     };
+    let specific = known.iter().filter(|entry| is_specific(entry)).count();
 
+    let is_half_known = specific > 0 && known.len() >= others.len();
     match root.get("type").and_then(Node::as_str) {
-        Some(name) => JSON_TYPES.contains(&name) && known.len() >= others.len().min(2),
-        None => known.len() >= others.len() && known.iter().any(is_specific),
+        Some(name) => JSON_TYPES.contains(&name) && (is_half_known || specific > 1),
+        None => is_half_known,
     }
 }
 

@@ -29,7 +29,7 @@ pub(super) fn differences(
         differences.extend(of_field(comparison, *fields));
         differences.extend(oneof(*fields, &pairs.kept));
         differences.extend(declared::field_differences(comparison, [old, new], *fields));
-        differences.extend(removed_behaviors([old, new], *fields));
+        differences.extend(behaviors([old, new], *fields));
     }
     differences.extend(pairs.removed.iter().map(|field| removed(field, &reserved[1])));
     for field in &pairs.added {
@@ -181,20 +181,26 @@ fn of_field(comparison: &Comparison<'_>, fields @ [old, new]: [&Field; 2]) -> Ve
     differences
 }
 
-fn removed_behaviors(
-    [before, after]: [&MessageDescriptor; 2],
-    [old, new]: [&Field; 2],
-) -> Vec<Difference> {
+fn behaviors([before, after]: [&MessageDescriptor; 2], [old, new]: [&Field; 2]) -> Vec<Difference> {
     let descriptors = [before.get_field(old.number), after.get_field(new.number)];
     let has = |test: fn(&FieldDescriptor) -> bool| {
         descriptors.each_ref().map(|field| field.as_ref().is_some_and(test))
     };
-    [("`OUTPUT_ONLY`", has(is_output_only)), ("`INPUT_ONLY`", has(is_input_only))]
-        .into_iter()
-        .filter(|(_, states)| *states == [true, false])
-        .filter_map(|(name, states)| subject_of(new).became(&rules::BEHAVIOR_REMOVED, name, states))
-        .map(Difference::unprotecting)
-        .collect()
+    // A server clears a newly marked field in the direction that loses it.
+    let marks: [(_, _, fn(Difference) -> Difference); 2] = [
+        ("`OUTPUT_ONLY`", has(is_output_only), Difference::only_forward),
+        ("`INPUT_ONLY`", has(is_input_only), Difference::only_backward),
+    ];
+
+    let subject = subject_of(new);
+    let changes = marks.into_iter().filter_map(|(name, states @ [_, is_marked], in_direction)| {
+        if is_marked {
+            subject.became(&rules::BEHAVIOR_ADDED, name, states).map(in_direction)
+        } else {
+            subject.became(&rules::BEHAVIOR_REMOVED, name, states).map(Difference::unprotecting)
+        }
+    });
+    changes.collect()
 }
 
 fn label(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {

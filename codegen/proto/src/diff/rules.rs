@@ -68,6 +68,7 @@ counterpart_check::rules! {
     ONEOF_RENAMED = "oneof-renamed", SOURCE, "A `oneof` was renamed, or a field moved into or out of one, without affecting which fields are mutually exclusive.";
     BOXING_CHANGED = "boxing-changed", SOURCE, "A field was boxed or unboxed because its message became, or stopped being, recursive.";
     HANDLING_CHANGED = "handling-changed", NOTHING, "A field's secret or opaque setting changed. A field that is no longer secret breaks implementations.";
+    BEHAVIOR_ADDED = "field-behavior-added", FORMATS, "A field is now `OUTPUT_ONLY` or `INPUT_ONLY`, so callers can no longer set or read it.";
     BEHAVIOR_REMOVED = "field-behavior-removed", IMPLEMENTATIONS, "A field is no longer `OUTPUT_ONLY` or `INPUT_ONLY`, so callers can set or read it.";
     EXTENSION_REMOVED = "extension-removed", ALL, "An extension was removed. Removing a custom option only breaks source code.";
     EXTENSION_RANGE_REMOVED = "extension-range-removed", SOURCE, "An extension range was removed or narrowed.";

@@ -8,6 +8,7 @@
 mod filter;
 mod records;
 
+use prost::Message as _;
 use prost::encoding::decode_varint;
 use prost_types::field_descriptor_proto::Type;
 use tonic::Status;
@@ -104,15 +105,16 @@ impl FieldGuards {
         if self.input_only.0.is_empty() {
             return status;
         }
-        match self.input_only.apply("google.rpc.Status", status.details(), &[]) {
-            Some(details) if details != status.details() => Status::with_details_and_metadata(
-                status.code(),
-                status.message(),
-                details.into(),
-                status.metadata().clone(),
-            ),
-            _ => status,
-        }
+        let details = match self.input_only.apply("google.rpc.Status", status.details(), &[]) {
+            Some(details) if details != status.details() => details,
+            None if tonic_types::Status::decode(status.details()).is_ok() => {
+                tracing::warn!("the details of an error are not sent, because one is malformed");
+                Vec::new()
+            }
+            _ => return status,
+        };
+        let metadata = status.metadata().clone();
+        Status::with_details_and_metadata(status.code(), status.message(), details.into(), metadata)
     }
 }
 

@@ -208,7 +208,7 @@ components: { securitySchemes: { key: { type: http, scheme: bearer } } }";
 }
 
 #[test]
-fn removing_a_protection_affects_handlers_but_adding_one_does_not() {
+fn removing_a_protection_affects_handlers() {
     let document = "openapi: 3.1.0
 info: { title: Users, version: 1.0.0 }
 paths:
@@ -226,8 +226,8 @@ paths:
         ("yaml", format!("{text}, {secret}"), text, true),
         ("yaml", format!("{object}, {secret}"), object, true),
         ("proto", "[debug_redact = true]".to_owned(), "", true),
-        ("proto", "[(google.api.field_behavior) = OUTPUT_ONLY]".to_owned(), "", true),
-        ("proto", "[(google.api.field_behavior) = INPUT_ONLY]".to_owned(), "", true),
+        ("proto", "[(google.api.field_behavior) = OUTPUT_ONLY]".to_owned(), "", false),
+        ("proto", "[(google.api.field_behavior) = INPUT_ONLY]".to_owned(), "", false),
     ] {
         let contract = if extension == "yaml" { document } else { protos };
         let [old, new] = ["old", "new"].map(|side| format!("{side}/api.{extension}"));
@@ -236,7 +236,7 @@ paths:
 
         run(&folder, &format!("diff {old} {new}"), 0);
         run(&folder, &format!("diff {old} {new} --fail-on handlers"), 1);
-        // `writeOnly` takes a property out of responses.
+        // A mark of direction takes a property out of requests or responses.
         run(&folder, &format!("diff {new} {old} --fail-on handlers"), i32::from(!can_be_added));
     }
 }
@@ -278,5 +278,53 @@ fn ids_from_unsigned_integers_still_match() {
             let output = run(&folder, "diff old.yaml new.yaml --accept accepted.txt", code);
             assert!(!output.contains("doesn't match any change"), "{output}");
         }
+    }
+}
+
+#[test]
+fn a_scalar_variant_does_not_hide_the_tag_of_the_others() {
+    let object = |kind: &str, limit: u32| {
+        format!(
+            "{{ type: object, required: [kind], \
+             properties: {{ kind: {{ const: {kind} }}, {kind}: {{ type: string, maxLength: {limit} }} }} }}"
+        )
+    };
+    let document = |variants: &[&str]| {
+        let union = format!("oneOf: [{}]", variants.join(", "));
+        let components = format!("components: {{ schemas: {{ Dot: {} }} }}", object("dot", 9));
+        pets("1.0.0", 9).replace("type: string", &union).replace("maxLength: 9", "") + &components
+    };
+    let (text, dot) = ("{ type: string }", "{ $ref: '#/components/schemas/Dot' }");
+    let [line, ring, short_ring] =
+        [("line", 9), ("ring", 9), ("ring", 3)].map(|(kind, limit)| object(kind, limit));
+
+    for (old, new, expected, code) in [
+        (
+            &[dot, &line, &ring][..],
+            &[text, dot, &line, &ring][..],
+            &["request-variant-added"][..],
+            0,
+        ),
+        (&[text, dot, &line, &ring], &[dot, &line, &ring], &["request-variant-removed"], 1),
+        (
+            &[dot, &ring],
+            &[text, dot, &short_ring],
+            &["request-max-length-decreased", "request-variant-added"],
+            1,
+        ),
+        (
+            &[text, dot, &line, &ring],
+            &[text, dot, &short_ring],
+            &["request-max-length-decreased", "request-variant-removed"],
+            1,
+        ),
+    ] {
+        let folder = folder_with(&[("old.yaml", &document(old)), ("new.yaml", &document(new))]);
+        let found = lines(&report(&folder, &["old.yaml", "new.yaml"]));
+        let mut rules: Vec<&str> =
+            found.lines().filter_map(|line| line.split(' ').next()).collect();
+        rules.sort_unstable();
+        assert_eq!(rules, expected, "{found}");
+        run(&folder, "diff old.yaml new.yaml", code);
     }
 }

@@ -135,6 +135,7 @@ components: { securitySchemes: { ports: { type: http, scheme: basic } } }";
         ("{ name: ada, url: db.example, password: SECRET }", whole),
         ("parameters: { token: SECRET }", whole),
         ("{ description: Production, token: SECRET }", whole_schema),
+        ("{ type: object, description: A, a: 1, b: 2, token: SECRET }", whole_schema),
         ("{ type: basic, token: SECRET }", whole_schema),
         ("{ type: string, user: ada, token: SECRET }", whole_schema),
         ("{ a: { type: string, label: A }, token: SECRET }", schema),

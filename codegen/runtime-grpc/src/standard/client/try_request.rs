@@ -9,7 +9,7 @@ use tonic::{Request, Status};
 
 use super::observed::RequestError;
 
-/// Turns a stream of `Result`s into the request for a client or bidirectional streaming method.
+/// Turns a stream of `Result`s into the request stream of a standard service's method.
 ///
 /// The first `Err` cancels the call, so the server doesn't take the messages before it for a
 /// complete request. The call then fails with `CANCELLED`, and the error is its

@@ -16,8 +16,8 @@ use crate::validation::Violations;
 pub(super) type Cause = Box<dyn Error + Send + Sync>;
 
 // The reasons for sending `INTERNAL` instead of a handler's error.
-const UNMAPPED: &str = "sent `INTERNAL` because the service has no function for this error's \
-    type; to send another status, call `map_error` on the service";
+const UNMAPPED: &str = "sent `INTERNAL` because the error isn't a `Status`; if it has a type \
+    of your own, pass a function for that type to the service's `map_error`";
 const HAS_SOURCE: &str = "sent `INTERNAL` because a `Status` with a source may come from an \
     upstream call; remove the source, or call `forward_backend_statuses()` on the service";
 const HAS_METADATA: &str = "sent `INTERNAL` because a `Status` with metadata may come from an \

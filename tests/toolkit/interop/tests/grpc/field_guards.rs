@@ -35,7 +35,8 @@ impl accounts::Handlers for Store {
     async fn get_user(&self, _: Call, request: Name) -> Result<User, Failure<GetUserError>> {
         match request.name.as_str() {
             "taken" => Err(problem::Taken::new("taken", stored(SECRET)).into()),
-            "broken" => Ok(User { attachment: Some(pack(b"\x1a\x09cut".into())), ..stored("") }),
+            "broken" => Ok(broken()),
+            "taken and broken" => Err(problem::Taken::new("taken", broken()).into()),
             _ => Ok(stored(SECRET)),
         }
     }
@@ -121,6 +122,10 @@ fn received(request: &impl Message) -> Received {
 
 fn pack(user: Vec<u8>) -> Any {
     Any { type_url: "type.googleapis.com/accounts.User".to_owned(), value: user }
+}
+
+fn broken() -> User {
+    User { attachment: Some(pack(b"\x1a\x09cut".into())), ..stored(SECRET) }
 }
 
 /// Returns a user with `secret` in every kind of `INPUT_ONLY` field, or in none if it's empty.
@@ -226,6 +231,10 @@ async fn responses_and_error_details_have_no_input_only_field_at_any_depth() {
 async fn a_response_that_cannot_be_cleared_is_not_sent() {
     let error = client().get_user(name("broken")).await.unwrap_err();
     assert_eq!(error.code(), grpc::Code::Internal);
+
+    let error = client().get_user(name("taken and broken")).await.unwrap_err();
+    let CallError::Status(status) = error else { panic!("expected a bare status: {error}") };
+    assert_eq!((status.message(), status.details()), ("taken", &[][..]));
 }
 
 #[tokio::test]

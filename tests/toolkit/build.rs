@@ -27,6 +27,8 @@ fn observed(name: &str) -> Build {
 }
 
 fn openapi() {
+    construct("accounts", "accounts").compile();
+    construct("accounts", "accounts-client").sides(Sides::Client).compile();
     construct("callers", "callers").sides(Sides::Server).compile();
     construct("calls", "calls").sides(Sides::Client).idempotent("*_search").compile();
     construct("conventions", "conventions").accept("CP1111").compile();
@@ -56,7 +58,7 @@ fn openapi() {
     let vendor = Build::new("repairs/vendor.yaml").overlay("repairs/vendor-overlay.yaml");
     vendor.name("repaired").sides(Sides::Client).tolerant().compile();
     construct("relay", "relay").compile();
-    construct("requests", "requests").compile();
+    construct("requests", "requests").accept("CP1175").compile();
     construct("search", "search").pages(PageRule::cursor("/after", "/next")).compile();
     construct("studio", "studio").compile();
     construct("studio", "listener").sides(Sides::Client).tolerant().compile();

@@ -30,7 +30,7 @@ impl Target {
         if let Some(warning) = config::runtime_warning(&self.build, &self.folder, &generator) {
             eprintln!("warning: {warning}");
         }
-        if !self.has_short_output(format) {
+        if self.audience(format).is_none() {
             report::print_losses(generation.product());
         }
     }

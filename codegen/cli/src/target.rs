@@ -15,6 +15,7 @@ use counterpart_diagnostic::codes;
 use crate::arguments::{CrateOptions, Format};
 use crate::installation::{self, Installation};
 use crate::report;
+use crate::report::short::Audience;
 
 pub(crate) struct Target {
     pub(crate) folder: PathBuf,
@@ -23,6 +24,8 @@ pub(crate) struct Target {
     pub(crate) config: Config,
     /// The folder has no `counterpart.toml` yet.
     pub(crate) is_new: bool,
+    /// True while `init` creates a crate with an HTTP server.
+    pub(crate) is_new_service: bool,
 }
 
 impl Target {
@@ -79,7 +82,7 @@ impl Target {
 
         let build = for_crate(options.apply(build, Purpose::Generate)?, package)?;
         config::check_runtime(&build, &options, &folder, &installation::generator())?;
-        Ok(Self { folder, build, config: options, is_new })
+        Ok(Self { folder, build, config: options, is_new, is_new_service: false })
     }
 
     /// A crate of a workspace, which keeps the runtime of its manifest.
@@ -88,14 +91,26 @@ impl Target {
         if config.runtime.is_none() && config::names_version(&build) {
             installation::warn_unless_published();
         }
-        Ok(Self { folder: saved.folder.clone(), build, config, is_new: false })
+        Ok(Self {
+            folder: saved.folder.clone(),
+            build,
+            config,
+            is_new: false,
+            is_new_service: false,
+        })
     }
 
-    /// Returns true for the text about a client of another party's API.
-    pub(crate) fn has_short_output(&self, format: Format) -> bool {
+    /// Returns who the output is condensed for, or `None` if it's complete.
+    pub(crate) fn audience(&self, format: Format) -> Option<Audience> {
         let config = &self.config;
         let is_tolerant_client = config.tolerant && config.only == Some(Side::Client);
-        format == Format::Text && is_tolerant_client && !config.sdk
+        if format != Format::Text {
+            None
+        } else if is_tolerant_client && !config.sdk {
+            Some(Audience::Client)
+        } else {
+            self.is_new_service.then_some(Audience::Service)
+        }
     }
 
     /// Generates the files and prints the diagnostics. It is `None` if the contract has errors.
@@ -105,8 +120,8 @@ impl Target {
 
     /// The part of [`generate`](Self::generate) that follows the generator's run.
     pub(crate) fn report(&self, generation: Generation, format: Format) -> Option<Generation> {
-        if self.has_short_output(format) {
-            report::short::print(&generation, &self.folder.join(config::FILE));
+        if let Some(audience) = self.audience(format) {
+            report::short::print(&generation, audience, &self.folder.join(config::FILE));
         } else {
             report::print(&generation, format);
         }
@@ -121,6 +136,7 @@ impl Target {
                  types-only crate"
             );
         }
+        report::print_repairs(product);
         eprintln!("nothing was written");
         None
     }

@@ -10,6 +10,22 @@ pub struct Code {
     /// The lines of the explanation: the rule, an example that violates it, and the corrected
     /// example.
     pub page: &'static [&'static str],
+    pub server_rule: ServerRule,
+}
+
+/// Whether a code stops a server from being generated.
+///
+/// A server does all that its contract says. So a code can't be `Plain` if it reports a security
+/// requirement or a restriction of requests that has no effect. An instance that leaves nothing
+/// unprotected opts out with [`harmless`](crate::Diagnostic::harmless).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ServerRule {
+    /// Servers get the severity that the code is reported with.
+    Plain,
+    /// An error for servers, unless `accept` lists the code.
+    Acceptable,
+    /// An error for servers, which `accept` can't lift.
+    Error,
 }
 
 impl Code {
@@ -40,9 +56,13 @@ impl std::fmt::Display for Code {
 
 /// Declares codes. The doc comment of each becomes its explanation.
 macro_rules! codes {
-    ($($(#[doc = $page:literal])* $name:ident = $id:literal $title:literal;)*) => {
-        $($(#[doc = $page])* pub const $name: &$crate::Code =
-            &$crate::Code { id: $id, title: $title, page: &[$($page),*] };)*
+    ($($(#[doc = $page:literal])* $name:ident = $id:literal $title:literal $rule:ident;)*) => {
+        $($(#[doc = $page])* pub const $name: &$crate::Code = &$crate::Code {
+            id: $id,
+            title: $title,
+            page: &[$($page),*],
+            server_rule: $crate::ServerRule::$rule,
+        };)*
         /// All codes of this module, by number.
         pub const ALL: &[&$crate::Code] = &[$($name),*];
     };

@@ -1,6 +1,6 @@
 //! One diagnostic, and the list that every stage fills.
 
-use crate::{Code, Loss, LossKind, Span, codes};
+use crate::{Code, Loss, LossKind, ServerRule, Span, codes};
 use std::collections::HashSet;
 
 /// How a diagnostic affects generation, most severe first.
@@ -36,7 +36,7 @@ impl std::fmt::Display for Severity {
 pub enum ErrorFor {
     /// Crates with a server. Clients of a third party's API aren't stopped.
     Servers,
-    /// Crates with a server, unless `accept` lists the code because handlers do the validation.
+    /// Crates with a server, unless `accept` lists the code.
     ServersUnlessAccepted,
     /// Crates with a server and SDKs, unless `accept` lists the code.
     OwnersUnlessAccepted,
@@ -99,11 +99,23 @@ impl Diagnostic {
             labels: Vec::new(),
             notes: Vec::new(),
             help: None,
-            error_for: None,
+            error_for: match code.server_rule {
+                ServerRule::Plain => None,
+                ServerRule::Acceptable => Some(ErrorFor::ServersUnlessAccepted),
+                ServerRule::Error => Some(ErrorFor::Servers),
+            },
         }
     }
 
-    /// Makes this diagnostic an error for those who generate code from the contract.
+    /// Exempts this instance from its code's [`ServerRule`], because it leaves nothing unprotected.
+    #[must_use]
+    pub fn harmless(mut self) -> Self {
+        self.error_for = None;
+        self
+    }
+
+    /// Makes this instance an error for those who generate code from the contract, where its code
+    /// doesn't say so.
     #[must_use]
     pub fn error_for(mut self, affected: ErrorFor) -> Self {
         self.error_for = Some(affected);
@@ -165,6 +177,7 @@ pub struct Losses {
 
 /// The codes about keywords that restrict values and are not enforced.
 const DROPPED_CHECKS: &[&Code] = &[
+    codes::load::OVERLAY_REFERENCE,
     codes::resolve::IGNORED_SIBLINGS,
     codes::lower::MISTYPED_KEYWORD,
     codes::lower::UNKNOWN_KEYWORD,

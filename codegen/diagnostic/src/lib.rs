@@ -32,7 +32,7 @@ mod source;
 mod suggest;
 mod text;
 
-pub use code::Code;
+pub use code::{Code, ServerRule};
 pub use diagnostic::{Diagnostic, Diagnostics, ErrorFor, Label, Losses, Severity};
 pub use loss::{Loss, LossKind};
 pub use source::{Position, Source, SourceId, Sources, Span};

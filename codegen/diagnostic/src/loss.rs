@@ -43,6 +43,8 @@ pub enum LossKind {
     File,
     /// A string is read as text, although it may be a file.
     PossibleFile,
+    /// A schema is untyped JSON, because its reference is broken.
+    Schema,
     /// A number is untyped JSON.
     Number,
     /// A request's property only takes objects, although it may have another type.
@@ -73,6 +75,7 @@ impl LossKind {
             Self::Values => "types that reject real values",
             Self::File => "files that are read as text",
             Self::PossibleFile => "strings that may be files",
+            Self::Schema => "missing schemas that fall back to `Json`",
             Self::Number => "numbers without a type",
             Self::Object => "nullable objects that may have another type",
             Self::Field => "missing fields",

@@ -33,6 +33,7 @@ mod aliases;
 mod assertion;
 mod contract;
 mod definition;
+mod directed_assertions;
 mod fault;
 mod forms;
 #[doc(hidden)]
@@ -73,9 +74,9 @@ pub use fault::{Fault, FaultAnswer, FaultSource, PreparedAnswer, PreparedId, Vio
 pub use literal::Literal;
 pub use name::{Docs, Name, Origin};
 pub use operation::{
-    Content, ErrorCase, ErrorKind, Field, HeaderField, JsonForm, Media, Method, Operation,
-    OperationNames, Part, PathPart, PathSegment, PathTemplate, RequestBody, Response, Served,
-    Status,
+    Content, ErrorCase, ErrorKind, Field, FileLength, HeaderField, JsonForm, Media, Method,
+    Operation, OperationNames, Part, PathPart, PathSegment, PathTemplate, RequestBody, Response,
+    Served, Status,
 };
 pub use own::{Choices, Import, OwnType, Via};
 pub use paging::{ListEnd, PageBody, PageInput, Paging, PagingStyle, PropertyPath};

@@ -216,6 +216,16 @@ pub struct Media {
     pub refuses_other_parts: bool,
     /// The `readOnly` parts of such a body, which a server accepts although they have no field.
     pub skipped_parts: Vec<String>,
+    /// For a request body that's a file.
+    pub file_length: FileLength,
+}
+
+/// The `minLength` and `maxLength` of an uploaded file, in bytes.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct FileLength {
+    /// Never 0.
+    pub min: Option<u64>,
+    pub max: Option<u64>,
 }
 
 /// How the content of a media type is read and written.
@@ -305,6 +315,10 @@ pub struct Part {
     pub min_items: Option<u64>,
     /// The most parts of a list.
     pub max_items: Option<u64>,
+    /// For a request's part that's a file, or for each file of a list.
+    pub file_length: FileLength,
+    /// True if `Debug` hides the value because it's `writeOnly`.
+    pub is_write_only: bool,
     pub presence: Presence,
     pub headers: Vec<HeaderField>,
 }

@@ -1,8 +1,8 @@
 //! Determines the faults that can occur in an operation.
 
 use crate::{
-    Additional, Bind, Content, Fault, FaultAnswer, Media, Operation, PreparedId, Presence, Shape,
-    Type, TypeId, Types,
+    Additional, Bind, Content, Fault, FaultAnswer, FileLength, Media, Operation, PreparedId,
+    Presence, Shape, Type, TypeId, Types,
 };
 use std::collections::BTreeSet;
 
@@ -51,7 +51,7 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     let media = operation.body.as_ref().map_or_default(|body| body.media.as_slice());
     raise(media.iter().any(|media| media.media_type != "*/*"), Fault::MediaType, false);
     raise(!media.is_empty(), Fault::TooLarge, policy.body_limit.is_none());
-    raise(media.iter().any(is_text), Fault::Unreadable, false);
+    raise(media.iter().any(can_be_unreadable), Fault::Unreadable, false);
     raise(
         media.iter().any(|media| media.refuses_other_parts || has_shape(&media.content)),
         Fault::Shape,
@@ -75,9 +75,9 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     all
 }
 
-/// Returns `true` if a body can be invalid text of its media type.
-fn is_text(media: &Media) -> bool {
-    !matches!(media.content, Content::Bytes | Content::Empty)
+/// Returns `true` if a body can be invalid text of its media type, or a file that ends too early.
+fn can_be_unreadable(media: &Media) -> bool {
+    !matches!(media.content, Content::Bytes | Content::Empty) || media.file_length.min.is_some()
 }
 
 /// Returns `true` if a value can have the wrong JSON type.
@@ -108,9 +108,11 @@ impl Walk<'_> {
             | Content::Text(ty)
             | Content::Form { ty, .. }
             | Content::Xml { ty, .. } => self.ty(ty),
-            Content::Multipart(parts) => parts
-                .iter()
-                .any(|part| part.presence == Presence::Required || self.content(&part.content)),
+            Content::Multipart(parts) => parts.iter().any(|part| {
+                part.presence == Presence::Required
+                    || part.file_length != FileLength::default()
+                    || self.content(&part.content)
+            }),
             Content::Bytes | Content::Empty => false,
         }
     }

@@ -7,5 +7,5 @@ paths:
       requestBody:
         required: true
         content:
-          image/png: { schema: { type: string, maxLength: 4 } }
+          image/png: { schema: { type: string, pattern: PNG } }
       responses: { '204': { description: Done. } }

@@ -54,7 +54,7 @@ paths:
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Kiln' }
-              example: '{"screens": [{"id": 1, "name": "front"}]}'
+              example: '{"screens": [{"id": 1, "name": "front"}], "empty": {"a": 1, "b": 2}}'
 components:
   parameters:
     Grid: { name: grid, in: query, required: true, schema: { $ref: '#/components/schemas/Grid' } }

@@ -35,6 +35,10 @@ const VARIANTS: [Variant; 4] = [
     Variant { name: "sdk", change: Some(Build::sdk), features: "client,full" },
 ];
 
+/// The codes of the mistakes that would stop a document's server. OpenAI's requests have
+/// `exclusiveMinimum: true` from OpenAPI 3.0, and `min_items`.
+const ACCEPTED: [(&str, &str); 2] = [("openai31.json", "CP1102"), ("openai31.json", "CP1103")];
+
 /// Generated code has this text once for each list.
 const PAGER: &str = "pub fn pages(self)";
 
@@ -145,7 +149,9 @@ pub(crate) fn build(document: &Path, shown: &str) -> Build {
     let name = crate_name(shown);
     let layout =
         Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Alone });
-    Build::new(document)
+    let accepted = ACCEPTED.iter().filter(|(document, _)| *document == shown);
+    accepted
+        .fold(Build::new(document), |build, (_, code)| build.accept(*code))
         .shown(shown)
         .name(name)
         .published(Vec::new())

@@ -38,8 +38,9 @@ fn as_error(warning: &Diagnostic) -> Diagnostic {
         return error;
     }
     error.note(format!(
-        "a server would accept forbidden values; if your handlers reject them, add {:?} to \
-         `accept` in `counterpart.toml`, or pass it to `--accept` or `Build::accept`",
+        "a server wouldn't do what the contract says; if that's intended, or your handlers make up \
+         for it, add {:?} to `accept` in `counterpart.toml`, or pass it to `--accept` or \
+         `Build::accept`",
         warning.code.id
     ))
 }

@@ -92,16 +92,7 @@ pub(super) fn project(
     for file in fitted(here, files) {
         changes.create(file.path.into(), file.text);
     }
-    // A service has a test that regenerates its crate.
-    let failing = if kind == "service" { "and `cargo test` fail" } else { "fails" };
-    let note = generation.product().is_faulty().then(|| {
-        format!(
-            "note: `counterpart generate` {failing} until every reference resolves; fix the \
-             document, or patch it with an overlay\n"
-        )
-    });
-    let note = note.unwrap_or_default();
-    Ok(format!("{note}created the `{name}` {kind}; next:\n  {}", next.trim_start()))
+    Ok(format!("created the `{name}` {kind}; next:\n  {}", next.trim_start()))
 }
 
 /// For a contract without a server, or one that the templates cannot serve.

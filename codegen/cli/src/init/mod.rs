@@ -17,8 +17,9 @@ pub(crate) mod server_gaps;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, ClientInterface, Config, Contract, RuntimeSource, Side};
-use counterpart_build::{Generation, Language};
+use counterpart_build::{Generation, Language, Product};
 use counterpart_diagnostic::render::escape;
+use counterpart_diagnostic::{Diagnostic, Severity};
 
 use self::needs::Needs;
 use self::place::{Place, Project};
@@ -47,6 +48,10 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         options.runtime = options.runtime.or_else(|| runtime_of_other_crates(project));
     }
     let mut target = Target::with_saved(&options, None)?;
+    let has_server = !matches!(target.config.only, Some(Side::Client | Side::Types))
+        && !target.config.sdk
+        && target.config.has_own_client();
+    target.is_new_service = has_server && language == Language::OpenApi;
     if target.config.has_own_client() {
         target.build = target.build.suggest_pages();
     }
@@ -57,6 +62,10 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         target.build = target.build.published(Vec::new());
     }
     let mut generation = report::with_progress(&target.build)?;
+    // `generate` would fail, so the project would be broken from its first commit.
+    generation.diagnostics_mut().amend(|found| {
+        Product::is_fault(found).then(|| Diagnostic { severity: Severity::Error, ..found.clone() })
+    });
     if arguments.format == Format::Text && !arguments.dry_run {
         server_gaps::remove_repeated_warnings(&mut generation);
     }

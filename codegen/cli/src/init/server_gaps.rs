@@ -10,7 +10,7 @@ use counterpart_check::lint;
 use counterpart_diagnostic::Span;
 use counterpart_diagnostic::render::escape;
 
-use crate::report::counted;
+use crate::report::{self, counted};
 use crate::target::Target;
 
 const OVERLAY: &str = "errors.overlay.yaml";
@@ -75,14 +75,11 @@ fn print_overlay(target: &Target, actions: &[String]) -> Result<(), String> {
     overlays.extend(Paths::relative_to(&target.folder, &[PathBuf::from(OVERLAY)])?.0);
     eprintln!(
         "  help: save the following as `{OVERLAY}`, set `overlay = {}` in `{}`, and run \
-         `counterpart generate`\n    overlay: 1.1.0\n    \
-         info: {{ title: Error responses, version: 1.0.0 }}\n    actions:",
+         `counterpart generate`",
         toml::Value::from(overlays),
         target.folder.join(config::FILE).display()
     );
-    for action in actions {
-        eprintln!("      - {}", escape(action));
-    }
+    report::print_overlay("Error responses", actions);
     Ok(())
 }
 

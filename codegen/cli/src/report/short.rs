@@ -1,6 +1,7 @@
-//! The output for the client of another party's API, whose user cannot correct the document.
+//! The condensed output, for a client of a third party's API and for a new service.
 //!
-//! It names what the client lacks, and only counts the remarks about the rest of the document.
+//! It names what makes a call fail or lose a value, and only counts the remarks about the rest of
+//! the document.
 
 use std::path::Path;
 
@@ -78,9 +79,28 @@ const REMARKS: &[&Code] = &[
     lint::NUMBERED_PROBLEM,
 ];
 
+/// Who reads the output.
+#[derive(Clone, Copy)]
+pub(crate) enum Audience {
+    Client,
+    Service,
+}
+
+impl Audience {
+    fn is_remark(self, code: &Code) -> bool {
+        // A server rejects or drops these requests.
+        let harmful = [lower::OVERLAP, operation::PATH_CONFLICT, operation::BODY_IGNORED];
+        match self {
+            Self::Service if harmful.contains(&code) => false,
+            Self::Service if code == lower::UNKNOWN_FORMAT => true,
+            Self::Client | Self::Service => REMARKS.contains(&code),
+        }
+    }
+}
+
 /// Prints the losses, the diagnostics that stay whole, and the counts. `settings` is the crate's
 /// `counterpart.toml`.
-pub(crate) fn print(generation: &Generation, settings: &Path) {
+pub(crate) fn print(generation: &Generation, audience: Audience, settings: &Path) {
     let product = generation.product();
     if product.has_errors() {
         return print_errors(generation);
@@ -103,7 +123,7 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
 
     let (remarks, whole): (Vec<&Diagnostic>, Vec<_>) = render::without_losses(diagnostics)
         .into_iter()
-        .partition(|found| REMARKS.contains(&found.code) && !Product::is_fault(found));
+        .partition(|found| audience.is_remark(found.code) && !Product::is_fault(found));
     super::print_with_faults(product, whole.into_iter(), &str::to_owned);
     super::print_history(generation, Format::Text);
 

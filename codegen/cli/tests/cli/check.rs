@@ -27,8 +27,7 @@ fn common_mistakes_fail_only_with_the_flag() {
     let repeated =
         "  /cats:\n    get: { operationId: addPet, responses: { '204': { description: A. } } }";
     for (operation, rest) in [
-        ("security: [{ k: [] }]", ""),
-        (&parameter("schema: { type: int }"), ""),
+        (parameter("schema: { type: string, format: isbn }").as_str(), ""),
         (&parameter("schema: { type: integer, minimum: 9, maximum: 1 }"), ""),
         (&parameter("schema: { type: integer }, example: old"), ""),
         ("", repeated),
@@ -74,7 +73,8 @@ fn only_examples_that_violate_their_schema_are_annotated() {
       example: { name: Tommy }
 ";
 
-    let (code, output) = check("examples", body, components, &["--format", "github"]);
+    let (code, output) =
+        check("examples", body, components, &["--format", "github", "--accept", "CP1175"]);
 
     assert_eq!(code, Some(0));
     let lines = output.lines().filter(|line| line.starts_with("::"));

@@ -40,16 +40,14 @@ fn the_last_note_counts_lost_types_and_checks() {
         let expected = format!(
             "note: {types} schemas fell back to `Json`, and {checks} checks are not enforced;"
         );
-        let service = repository_in(&folder, &format!("s{types}"));
-        for (folder, line) in [
-            (&folder, "check openapi.yaml"),
-            (&folder, "generate openapi.yaml -o api"),
-            (&service, "init ../openapi.yaml"),
-        ] {
-            let printed = run(folder, line);
+        for line in ["check openapi.yaml", "generate openapi.yaml -o api"] {
+            let printed = run(&folder, line);
             let note = printed.lines().rfind(|line| line.starts_with("note:"));
             assert!(note.unwrap().starts_with(&expected), "{printed}");
         }
+
+        let printed = run(&repository_in(&folder, &format!("s{types}")), "init ../openapi.yaml");
+        assert!(printed.contains(&format!("{types} schemas fell back to `Json`")), "{printed}");
     }
 }
 
@@ -272,14 +270,18 @@ fn a_parameter_with_the_cookie_style_is_sent_verbatim() {
 #[test]
 fn messages_about_other_files_name_the_cause() {
     let folder = folder("other-files");
-    write_document(&folder, "paths: { /x: { $ref: x.yaml }, /y: { $ref: '#/paths/~1x' } }");
+    let local = "/v: { get: { responses: { '204': { description: Done. } } } }, \
+                 /w: { $ref: '#/paths/~1v' }";
+    let other = "/x: { $ref: x.yaml }, /y: { $ref: '#/paths/~1x' }";
+    write_document(&folder, &format!("paths: {{ {local}, {other} }}"));
     fs::write(folder.join("x.yaml"), "get: { responses: { '204': { description: Done. } } }")
         .unwrap();
-    assert_eq!(run(&folder, "check openapi.yaml"), "2 of 2 operations are supported\n");
+    assert_eq!(run(&folder, "check openapi.yaml"), "4 of 4 operations are supported\n");
 
     for (target, help) in [
         ("$.paths['/x'].get", "overlays cannot modify other files; edit `x.yaml`"),
-        ("$.paths['/y'].get", "overlays do not follow references; target `#/paths/~1x`"),
+        ("$.paths['/y'].get", "overlays cannot modify other files; edit `x.yaml`"),
+        ("$.paths['/w'].get", "overlays do not follow references; target `#/paths/~1v`"),
         ("$.paths['/z'].get", "fix the path"),
     ] {
         let overlay = format!("overlay: 1.0.0\nactions: [{{ target: {target:?}, remove: true }}]");

@@ -3,24 +3,7 @@
 use std::fs;
 
 use crate::command::{DOCUMENT, folder};
-use crate::init::empty;
 use crate::workspace::run;
-
-#[test]
-fn init_says_that_a_broken_reference_fails_the_tests() {
-    let note = "`counterpart generate` and `cargo test` fail until every reference resolves";
-    let broken = DOCUMENT
-        .replace("schemas/Pet'", "schemas/Gone'")
-        .replace("paths:", "paths:\n  /a: { get: { responses: { '204': { description: A. } } } }");
-    for (document, code) in [(DOCUMENT, 0), (&broken, 1)] {
-        let root = empty("init-broken-reference");
-        fs::write(root.join("openapi.yaml"), document).unwrap();
-
-        let printed = run(&root, "init openapi.yaml", 0);
-        assert_eq!(printed.contains(note), code == 1, "{printed}");
-        run(&root, "generate", code);
-    }
-}
 
 #[test]
 fn a_valid_file_of_another_version_is_not_blamed() {

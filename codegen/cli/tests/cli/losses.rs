@@ -246,16 +246,10 @@ fn failures_wrong_data_and_overlays_stay_whole_and_failures_come_last() {
     fs::write(root.join("overlay.yaml"), overlay).unwrap();
     run(&root, &format!("{INIT} --overlay overlay.yaml"), 0);
 
-    for command in ["generate", "check"] {
-        let printed = run(&root, command, 1);
-        let parts = [
-            "[CP0041]",
-            "[CP1105]",
-            "[CP1001]",
-            "fell back to `Json`",
-            "1 of 1",
-            "error: failed to resolve 1",
-        ];
+    let failure = ["[CP0041]", "[CP1105]", "[CP1001]", "1 of 1", "error: failed to resolve 1"];
+    let loss = ["CP1001:", "[CP0041]", "[CP1105]", "fell back to `Json`", "1 of 1"];
+    for (command, code, parts) in [("check", 1, failure), ("generate", 0, loss)] {
+        let printed = run(&root, command, code);
         assert!(parts.map(|part| printed.find(part).unwrap()).is_sorted(), "{printed}");
     }
 }
@@ -321,7 +315,9 @@ fn only_a_client_gets_advice_about_a_valid_document() {
 #[test]
 fn missing_operations_are_listed_once_in_short_lines() {
     let paths: Vec<_> = (0..40).map(|at| format!("/a{at}: {{ get: {{ {DONE} }} }}")).collect();
-    let document = format!("security: [{{ token: [] }}]\npaths: {{ {} }}", paths.join(", "));
+    let security =
+        "security: [{ token: [] }]\ncomponents: { securitySchemes: { token: { type: jwt } } }";
+    let document = format!("{security}\npaths: {{ {} }}", paths.join(", "));
     let printed = run(&project("losses-wrapped", &document), INIT, 0);
     let lines: Vec<&str> = printed.lines().filter(|line| line.contains("`GET /a")).collect();
     assert_eq!(lines.concat().matches("`GET /a").count(), 40, "{printed}");

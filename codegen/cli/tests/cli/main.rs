@@ -50,6 +50,7 @@ mod sdk;
 mod selections;
 mod served_document;
 mod server_gaps;
+mod server_rule;
 mod shared_types;
 mod stubs;
 mod swagger;

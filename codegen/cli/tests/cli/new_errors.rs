@@ -13,12 +13,12 @@ use crate::diff::revisions::{commit, git};
 use crate::init::{files, read};
 use crate::workspace::run;
 
-const SERVER: &str = "generate openapi.yaml --output server";
-const CLIENT: &str = "generate openapi.yaml --output client --only client";
+pub(crate) const SERVER: &str = "generate openapi.yaml --output server";
+pub(crate) const CLIENT: &str = "generate openapi.yaml --output client --only client";
 
 const DONE: &str = "responses: { '204': { description: Done. } }";
 
-fn project(name: &str, document: &str) -> PathBuf {
+pub(crate) fn project(name: &str, document: &str) -> PathBuf {
     let root = folder(&format!("new-errors-{name}"));
     let info = "info: { title: Jars, version: 1.0.0 }";
     write_if_changed(
@@ -28,7 +28,7 @@ fn project(name: &str, document: &str) -> PathBuf {
     root
 }
 
-fn write_overlay(root: &Path, action: &str) {
+pub(crate) fn write_overlay(root: &Path, action: &str) {
     write_if_changed(&root.join("overlay.yaml"), &format!("overlay: 1.1.0\nactions: [{action}]"));
 }
 

@@ -89,7 +89,7 @@ fn each_action_for_the_test_documents_removes_its_diagnostic_and_loses_nothing()
     let applied: BTreeSet<_> = documents.flat_map(|path| apply_each(&path, &scratch)).collect();
     assert_eq!(
         Vec::from_iter(applied).join(" "),
-        "CP1001 CP1131 CP1169 CP1170 CP1171 CP1173 CP1174 CP1517 CP1521 CP1531 \
+        "CP1001 CP1102 CP1104 CP1131 CP1169 CP1170 CP1171 CP1173 CP1174 CP1517 CP1521 CP1531 \
          CP1534 CP1540 CP1541 CP1542 CP1549 CP1560 CP1561 CP1580 CP1582 CP1583 CP1584 \
          CP2930 CP2931 CP2932 CP2933 CP2935"
     );

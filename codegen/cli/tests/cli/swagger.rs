@@ -82,7 +82,8 @@ paths:
       parameters: [{ name: note, in: body, schema: { type: text } }]
       responses: { 204: { description: Done. } }
 ";
-    let printed = run(&with_document("swagger-copies", document), "check swagger.yaml");
+    let command = "generate swagger.yaml --output api --only client";
+    let printed = run(&with_document("swagger-copies", document), command);
     assert_eq!(printed.matches("unknown type `text`").count(), 1, "{printed}");
 }
 

@@ -36,7 +36,8 @@ components:
 fn a_place_has_one_warning_which_can_be_accepted() {
     let root = package("warnings-accepted");
     write_if_changed(&root.join("openapi.yaml"), SHARED_RESPONSE);
-    let printed = run(&root, "init openapi.yaml", 0);
+    run(&root, "init openapi.yaml", 0);
+    let printed = run(&root, "generate", 0);
     assert_eq!(printed.matches("[CP2901]").count(), 1, "{printed}");
     assert!(printed.contains("the same applies to `B`"), "{printed}");
 

@@ -90,6 +90,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
             content: Content::Json(object),
             ends_with_done: false,
             has_quoted_strings: false,
+            file_length: counterpart_model::FileLength::default(),
             refuses_other_parts: false,
             skipped_parts: Vec::new(),
         }],

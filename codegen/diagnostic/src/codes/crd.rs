@@ -18,7 +18,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Each version of a kind can only be defined once.
-    INVALID = "CP6001" "incomplete CustomResourceDefinition";
+    INVALID = "CP6001" "incomplete CustomResourceDefinition" Plain;
     /// Part of a CustomResourceDefinition isn't enforced by the generated code.
     ///
     /// ```yaml
@@ -30,10 +30,10 @@ crate::code::codes! {
     /// crate or on `counterpart-kube`. A few formats are always left to the API server, and unknown
     /// keywords and invalid patterns are ignored. Each cause is only reported at its first
     /// occurrence.
-    UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition";
+    UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition" Plain;
     /// This code is retired, because generated types preserve everything that a
     /// CustomResourceDefinition allows. You can remove it from `accept`.
-    INTERFACE_LOSES = "CP6003" "types cannot represent all objects of a kind";
+    INTERFACE_LOSES = "CP6003" "types cannot represent all objects of a kind" Plain;
     /// Kubernetes reads some unquoted values and keys by the rules of YAML 1.1, so generated code
     /// would disagree with the cluster.
     ///
@@ -48,5 +48,5 @@ crate::code::codes! {
     /// mode: { type: integer, default: 420 }
     /// power: { type: string, enum: ["on", "off"] }
     /// ```
-    AMBIGUOUS_SCALAR = "CP6004" "Kubernetes reads an unquoted value differently";
+    AMBIGUOUS_SCALAR = "CP6004" "Kubernetes reads an unquoted value differently" Plain;
 }

@@ -1,7 +1,7 @@
 //! All diagnostic codes, with one module per subject.
 //!
 //! To add a code, declare it in the relevant module with the next free number. `counterpart
-//! explain` prints its doc comment.
+//! explain` prints its doc comment, and the last word is its [`ServerRule`](crate::ServerRule).
 
 pub mod crd;
 pub mod evolution;

@@ -18,7 +18,7 @@ crate::code::codes! {
     /// For servers, a malformed `security` is an error, even if it's `null`. A client sends all its
     /// credentials if `security` isn't an array, and skips the operation if an entry isn't an
     /// object. Its webhook receiver skips the webhook in both cases, unless the value is empty.
-    WRONG_TYPE = "CP1501" "wrong type in the document";
+    WRONG_TYPE = "CP1501" "wrong type in the document" Plain;
     /// An object is missing a property that OpenAPI requires, so the object is ignored.
     ///
     /// ```yaml
@@ -30,7 +30,7 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: filter, in: query, schema: { type: string } }]
     /// ```
-    MISSING_MEMBER = "CP1502" "missing required property";
+    MISSING_MEMBER = "CP1502" "missing required property" Plain;
     /// This version of OpenAPI doesn't define the property on this object, so it's ignored. It may
     /// be misspelled, or belong to a different version.
     ///
@@ -50,7 +50,7 @@ crate::code::codes! {
     ///
     /// For servers, this is an error if the value is a list of security requirements, as with
     /// `securty`, or with `security` in a path item.
-    UNKNOWN_MEMBER = "CP1503" "unknown property";
+    UNKNOWN_MEMBER = "CP1503" "unknown property" Plain;
     /// Progenitor-style clients don't support `QUERY` operations.
     ///
     /// These OpenAPI 3.2 features aren't supported: other methods in `additionalOperations`,
@@ -58,7 +58,7 @@ crate::code::codes! {
     /// types other than JSON Lines and event streams.
     ///
     /// The parts that use them are skipped. Everything else is generated.
-    NEWER_CONSTRUCT = "CP1504" "OpenAPI 3.2 feature";
+    NEWER_CONSTRUCT = "CP1504" "OpenAPI 3.2 feature" Plain;
     /// The document has no operations in `paths`, so types are generated without a server or
     /// client.
     ///
@@ -68,7 +68,7 @@ crate::code::codes! {
     /// The generator doesn't infer types from sample data such as `{"name": "Tom"}`. With
     /// `--only types`, a data file produces diagnostics and, at most, aliases for `Json`. Without
     /// that option, it's an error (CP0002). Write a schema for the data first.
-    NO_OPERATIONS = "CP1505" "no operations, or no schemas";
+    NO_OPERATIONS = "CP1505" "no operations, or no schemas" Plain;
     /// Schemas are always interpreted as JSON Schema 2020-12, the dialect that OpenAPI 3.1 uses.
     /// Other dialects aren't supported.
     ///
@@ -78,7 +78,7 @@ crate::code::codes! {
     ///
     /// Remove `jsonSchemaDialect`, and check the schemas for keywords that have changed since that
     /// version.
-    DIALECT = "CP1506" "unsupported JSON Schema dialect";
+    DIALECT = "CP1506" "unsupported JSON Schema dialect" Plain;
     /// The property is valid but has no effect here.
     ///
     /// ```yaml
@@ -86,7 +86,7 @@ crate::code::codes! {
     /// ```
     ///
     /// `style` doesn't apply to a parameter with `content`, so remove it.
-    UNUSED_MEMBER = "CP1507" "property has no effect";
+    UNUSED_MEMBER = "CP1507" "property has no effect" Plain;
 
     /// A path must start with `/`. If it doesn't, a leading server URL is removed and the slash is
     /// added. A path that is any other URL is skipped.
@@ -107,7 +107,7 @@ crate::code::codes! {
     ///
     /// progenitor-style clients don't support parameters with a pattern, as in
     /// `/v1/{parent=projects/*}/notes`.
-    PATH_TEMPLATE = "CP1510" "invalid path";
+    PATH_TEMPLATE = "CP1510" "invalid path" Plain;
     /// Two path parameters are adjacent, so there's no way to tell where the first value ends. All
     /// operations on this path are skipped.
     ///
@@ -122,7 +122,7 @@ crate::code::codes! {
     /// paths:
     ///   /bundles/{id}:{version}: { get: … }
     /// ```
-    PATH_ADJACENT = "CP1511" "path parameters without a separator";
+    PATH_ADJACENT = "CP1511" "path parameters without a separator" Plain;
     /// The path contains a parameter that neither the operation nor the path item declares. It is
     /// generated as a required string.
     ///
@@ -140,7 +140,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Remove a query template such as `{?page}` instead.
-    PATH_UNDECLARED = "CP1512" "undeclared path parameter";
+    PATH_UNDECLARED = "CP1512" "undeclared path parameter" Plain;
     /// A path parameter is declared but does not occur in the path. It is ignored.
     ///
     /// ```yaml
@@ -154,7 +154,7 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
-    PATH_UNUSED = "CP1513" "path parameter does not occur in the path";
+    PATH_UNUSED = "CP1513" "path parameter does not occur in the path" Plain;
     /// Two operations have the same method, and their paths only differ in parameter names, a
     /// fragment (`#…`) or surrounding whitespace. A server can't tell their requests apart.
     ///
@@ -175,7 +175,7 @@ crate::code::codes! {
     /// /bundles/{id}: { get: … }
     /// /bundles/by-name/{name}: { get: … }
     /// ```
-    PATH_CONFLICT = "CP1514" "operations with the same path";
+    PATH_CONFLICT = "CP1514" "operations with the same path" Plain;
     /// Clients don't send URL fragments (`#…`) to the server, so the fragment is removed from the
     /// path.
     ///
@@ -184,7 +184,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Some documents use fragments to define several operations for one path: see CP1514.
-    PATH_FRAGMENT = "CP1515" "path contains a fragment";
+    PATH_FRAGMENT = "CP1515" "path contains a fragment" Plain;
     /// `x-ms-skip-url-encoding` tells clients to send a parameter's value verbatim, including
     /// slashes and escapes. Counterpart only honors it for path parameters.
     ///
@@ -196,7 +196,7 @@ crate::code::codes! {
     ///
     /// progenitor-style clients also encode path parameters. They send `subscriptions/7` as
     /// `subscriptions%2F7`, which most servers won't recognize.
-    PATH_SEGMENTS = "CP1516" "parameter is percent-encoded but should not be";
+    PATH_SEGMENTS = "CP1516" "parameter is percent-encoded but should not be" Plain;
     /// Express, NestJS and Postman mark a path parameter with a colon, but OpenAPI requires braces.
     /// The segment is treated as literal text: clients send `/users/:id`, and servers answer
     /// `/users/7` with 404.
@@ -214,7 +214,7 @@ crate::code::codes! {
     ///
     /// A colon inside a segment, as in `/users:purge`, isn't reported. If a segment really does
     /// start with a colon, add this code to `accept` in `counterpart.toml`.
-    PATH_COLON = "CP1517" "path parameter written with a colon";
+    PATH_COLON = "CP1517" "path parameter written with a colon" Plain;
 
     /// Several operations have the same `operationId`. In generated code, they are named after
     /// their method and path instead.
@@ -238,7 +238,7 @@ crate::code::codes! {
     /// ```toml
     /// keep-repeated-ids = "/api/v1"
     /// ```
-    OPERATION_ID = "CP1520" "duplicate `operationId`";
+    OPERATION_ID = "CP1520" "duplicate `operationId`" Plain;
     /// An operation has no successful response, so every call fails. The generated response type
     /// has no variants.
     ///
@@ -254,26 +254,26 @@ crate::code::codes! {
     ///   '200': { description: Found. }
     ///   '404': { description: Not found. }
     /// ```
-    NO_SUCCESS = "CP1521" "no successful response";
+    NO_SUCCESS = "CP1521" "no successful response" Plain;
     /// Callbacks are requests from the server to its clients. Counterpart generates a sender and a
     /// receiver for callbacks on operations under `paths`, but not for callbacks on a webhook or
     /// another callback. Describe such a request under `webhooks`.
     ///
     /// progenitor-style clients don't support callbacks.
-    CALLBACKS = "CP1522" "callbacks are not generated";
+    CALLBACKS = "CP1522" "callbacks are not generated" Plain;
     /// Webhooks are requests from the server to its clients. progenitor-style clients don't support
     /// them.
     ///
     /// To get a sender and a receiver, generate Counterpart's native client or server.
-    WEBHOOKS = "CP1523" "webhooks are not generated";
+    WEBHOOKS = "CP1523" "webhooks are not generated" Plain;
     /// Counterpart does not generate code for `links` between responses and operations. They are
     /// ignored.
-    LINKS = "CP1524" "links are not supported";
+    LINKS = "CP1524" "links are not supported" Plain;
     /// A webhook's `servers` are ignored, because the subscriber chooses the URL.
     ///
     /// progenitor-style clients also ignore `servers` on a path or operation, and send every
     /// request to their base URL. Create one client for each URL.
-    OWN_SERVERS = "CP1525" "path-level and operation-level `servers` are ignored";
+    OWN_SERVERS = "CP1525" "path-level and operation-level `servers` are ignored" Plain;
 
     /// An operation declares two parameters with the same name and location. The second one is
     /// ignored.
@@ -285,7 +285,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Remove one of them.
-    PARAMETER_TWICE = "CP1530" "duplicate parameter";
+    PARAMETER_TWICE = "CP1530" "duplicate parameter" Plain;
     /// A parameter's `style` isn't allowed in its location, or can't represent its type. The
     /// operation is skipped.
     ///
@@ -326,7 +326,7 @@ crate::code::codes! {
     ///
     /// To nest an object inside an object or array, use `style: deepObject` or `content`, depending
     /// on what the server expects.
-    PARAMETER_STYLE = "CP1531" "parameter cannot be serialized";
+    PARAMETER_STYLE = "CP1531" "parameter cannot be serialized" Plain;
     /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or
     /// `Authorization`.
     ///
@@ -341,11 +341,12 @@ crate::code::codes! {
     /// ```
     ///
     /// For servers, a required `Authorization` parameter is an error unless the operation or the
-    /// document has `security`. Write `security: []` if the handler checks the header itself.
+    /// document has `security`. The suggested overlay requires an API key in that header, which
+    /// assumes no token format. Write `security: []` if the handler checks the header itself.
     ///
     /// If you can't change the document, set the `Authorization` header with the client's
     /// `with_credential` method. Operations with `security: []` need `with_header` instead.
-    PARAMETER_RESERVED = "CP1532" "header parameter is ignored";
+    PARAMETER_RESERVED = "CP1532" "header parameter is ignored" Plain;
     /// OpenAPI says that path parameters must have `required: true`. Counterpart treats the
     /// parameter as required anyway.
     ///
@@ -358,7 +359,7 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
-    PARAMETER_OPTIONAL_PATH = "CP1533" "path parameter without `required: true`";
+    PARAMETER_OPTIONAL_PATH = "CP1533" "path parameter without `required: true`" Plain;
     /// A parameter's `content` must have exactly one media type, either JSON or text. Otherwise,
     /// the operation is skipped.
     ///
@@ -371,7 +372,7 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: filter, in: query, content: { application/json: {} } }]
     /// ```
-    PARAMETER_CONTENT = "CP1534" "unsupported parameter `content`";
+    PARAMETER_CONTENT = "CP1534" "unsupported parameter `content`" Plain;
     /// A header's name has characters that HTTP doesn't allow, or a name in a query or form begins
     /// or ends with whitespace. The name is used as written.
     ///
@@ -384,7 +385,7 @@ crate::code::codes! {
     /// ```yaml
     /// parameters: [{ name: Shop-Id, in: header }, { name: limit, in: query }]
     /// ```
-    WIRE_NAME = "CP1535" "invalid or padded name";
+    WIRE_NAME = "CP1535" "invalid or padded name" Plain;
 
     /// The schema can't be represented as XML, so the XML media type is skipped. If it's the only
     /// media type, the whole operation is skipped.
@@ -404,7 +405,7 @@ crate::code::codes! {
     /// XML can't represent a union of objects at the root, tuples, arbitrary JSON values, objects
     /// as attributes, or two properties with the same element name. `null` is written as `xsi:nil`,
     /// which doesn't work for attributes or for lists without `wrapped: true`.
-    MEDIA_TYPE = "CP1540" "schema cannot be represented as XML";
+    MEDIA_TYPE = "CP1540" "schema cannot be represented as XML" Plain;
     /// A media type must have both a type and a subtype. Invalid media types are skipped.
     ///
     /// ```yaml
@@ -416,7 +417,7 @@ crate::code::codes! {
     /// ```yaml
     /// content: { application/json: { schema: … } }
     /// ```
-    MEDIA_SYNTAX = "CP1541" "invalid media type";
+    MEDIA_SYNTAX = "CP1541" "invalid media type" Plain;
     /// A form or multipart body needs an object schema, with a property for each field. Otherwise,
     /// the media type is skipped.
     ///
@@ -437,7 +438,7 @@ crate::code::codes! {
     ///
     /// If a multipart body's schema is just a `oneOf`, the operation is skipped. List the parts
     /// from all the alternatives as optional properties, as the suggested overlay does.
-    BODY_FIELDS = "CP1542" "form without fields";
+    BODY_FIELDS = "CP1542" "form without fields" Plain;
     /// A form field or multipart part can't be serialized with the specified `encoding`. The media
     /// type is skipped.
     ///
@@ -452,7 +453,7 @@ crate::code::codes! {
     /// ```yaml
     /// encoding: { range: { style: deepObject, explode: true } }
     /// ```
-    BODY_FIELD = "CP1543" "form field cannot be serialized";
+    BODY_FIELD = "CP1543" "form field cannot be serialized" Plain;
     /// All or part of an `encoding` has no effect. Either the property isn't in the schema, or the
     /// setting doesn't apply to the media type.
     ///
@@ -463,12 +464,12 @@ crate::code::codes! {
     /// ```
     ///
     /// Correct the name, or remove the encoding.
-    ENCODING_UNUSED = "CP1544" "`encoding` has no effect";
+    ENCODING_UNUSED = "CP1544" "`encoding` has no effect" Plain;
     /// The body is passed through as bytes or text, and isn't validated against this schema.
     ///
     /// ```yaml
     /// application/pdf:
-    ///   schema: { type: string, maxLength: 1000 }
+    ///   schema: { type: string, pattern: '^%PDF' }
     /// ```
     ///
     /// Check the content in the handler. To document that the schema has no restrictions, write:
@@ -477,14 +478,15 @@ crate::code::codes! {
     /// application/pdf:
     ///   schema: { type: string, format: binary }
     /// ```
-    BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
+    BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced" Plain;
     /// Each part of a multipart body is validated separately. Keywords that apply to the whole
     /// body, such as `minProperties` and `oneOf`, or to a list of parts, such as `uniqueItems`,
     /// aren't enforced. Parts that aren't listed in `properties` are dropped. The server only
     /// rejects them if you use `additionalProperties: false`.
     ///
-    /// Check these constraints in the handler, and declare every part that it needs.
-    BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";
+    /// Check these constraints in the handler, and declare every part that it needs. For servers,
+    /// such a constraint on a request is an error unless `accept` lists the code.
+    BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies" Acceptable;
     /// OpenAPI 3.0 says to ignore request bodies on `GET`, `HEAD` and `TRACE`. Counterpart still
     /// reads `DELETE` bodies, since many contracts rely on them.
     ///
@@ -494,7 +496,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Use `POST`, or OpenAPI 3.1, which allows the body.
-    BODY_IGNORED = "CP1547" "request body is ignored";
+    BODY_IGNORED = "CP1547" "request body is ignored" Plain;
     /// progenitor-style clients don't support streams. A grpc-gateway stream, whose schema is
     /// titled `Stream result of …`, is read as a single value, so decoding fails on the second
     /// message. An event's `data` gets no type if its schema is a union, number or boolean.
@@ -506,7 +508,7 @@ crate::code::codes! {
     /// ```
     ///
     /// To read the stream, generate Counterpart's native client.
-    STREAM_TYPE = "CP1548" "stream has the wrong type";
+    STREAM_TYPE = "CP1548" "stream has the wrong type" Plain;
     /// A part or body is only read as bytes if its schema describes a file and nothing else. If the
     /// file is one of several alternatives, it's read as a string, and rejected unless it's valid
     /// UTF-8.
@@ -525,7 +527,7 @@ crate::code::codes! {
     /// Likewise, a body with `type: string` under `application/*` or `*/*` is read as a JSON
     /// string, with quotes. Add `format: binary` for a file, or name a media type such as
     /// `text/plain` or `application/json`.
-    UNHELD_FILE = "CP1549" "a file is read as a string";
+    UNHELD_FILE = "CP1549" "a file is read as a string" Plain;
 
     /// Each key in `responses` must be a status such as `'404'`, a range such as `4XX`, or
     /// `default`. Responses with other keys are ignored.
@@ -539,7 +541,7 @@ crate::code::codes! {
     /// ```yaml
     /// responses: { '200': { description: Found. } }
     /// ```
-    STATUS = "CP1550" "invalid status";
+    STATUS = "CP1550" "invalid status" Plain;
     /// A response header is ignored if it uses `content` instead of `schema`, or if its type can't
     /// be represented in a header. `Content-Type` is also ignored, since the media type determines
     /// it.
@@ -553,10 +555,10 @@ crate::code::codes! {
     /// ```yaml
     /// headers: { X-Hourly-Limit: { schema: { type: integer } } }
     /// ```
-    HEADER_RESERVED = "CP1551" "response header is ignored";
+    HEADER_RESERVED = "CP1551" "response header is ignored" Plain;
     /// An error response with problem codes has several media types. The server only sends the
     /// first JSON media type.
-    PROBLEM_MEDIA = "CP1552" "error response with several media types";
+    PROBLEM_MEDIA = "CP1552" "error response with several media types" Plain;
     /// HTTP doesn't allow a body in responses to `HEAD`, or in `1XX`, `204` and `304` responses.
     /// The `content` is ignored.
     ///
@@ -569,10 +571,10 @@ crate::code::codes! {
     /// ```yaml
     /// '204': { description: Deleted. }
     /// ```
-    STATUS_BODY = "CP1553" "response cannot have a body";
+    STATUS_BODY = "CP1553" "response cannot have a body" Plain;
     /// Each of a problem's properties is validated separately. Keywords that span properties, such
     /// as `if`, aren't enforced, and neither are patterns for property names.
-    PROBLEM_SCHEMA = "CP1554" "problem schema keywords are not enforced";
+    PROBLEM_SCHEMA = "CP1554" "problem schema keywords are not enforced" Plain;
     /// A schema lists several problem codes, and is shared by responses with different statuses. It
     /// doesn't say which code goes with which status, so the generated errors don't get a variant
     /// for each code.
@@ -590,13 +592,14 @@ crate::code::codes! {
     ///   required: [code]
     ///   properties: { code: { enum: [not_found] } }
     /// ```
-    VOCABULARY = "CP1555" "problem codes are not assigned to a status";
+    VOCABULARY = "CP1555" "problem codes are not assigned to a status" Plain;
     /// This code is retired, because events that are described as JSON strings are sent with their
     /// quotes. You can remove it from `accept`.
-    UNQUOTED_EVENTS = "CP1559" "event strings are sent without quotes";
+    UNQUOTED_EVENTS = "CP1559" "event strings are sent without quotes" Plain;
 
     /// An operation requires a security scheme that `components.securitySchemes` does not define.
-    /// The operation is skipped, since the server could not authenticate its callers.
+    /// This is an error for servers, which couldn't authenticate the operation's callers. A client
+    /// still gets the operation.
     ///
     /// ```yaml
     /// security: [{ token: [] }]
@@ -611,7 +614,7 @@ crate::code::codes! {
     ///
     /// The suggested overlay assumes a bearer token. If the API expects something else, edit the
     /// overlay, or pass the credential to the client's `with_credential` method.
-    SECURITY_UNKNOWN = "CP1560" "undefined security scheme";
+    SECURITY_UNKNOWN = "CP1560" "undefined security scheme" Error;
     /// A security scheme has an unknown type, or is missing a required property. Operations that
     /// require the scheme are skipped.
     ///
@@ -624,7 +627,7 @@ crate::code::codes! {
     /// ```yaml
     /// token: { type: http, scheme: bearer }
     /// ```
-    SECURITY_SCHEME = "CP1561" "unsupported security scheme";
+    SECURITY_SCHEME = "CP1561" "unsupported security scheme" Plain;
 
     /// A `[[pages]]` rule uses page numbers or offsets, but neither the rule nor the document says
     /// whether they start at 0 or 1. With the wrong starting number, the pager skips or duplicates
@@ -651,7 +654,7 @@ crate::code::codes! {
     /// for page numbers. You also get a warning if the rule's `first` contradicts this or is below
     /// the `minimum`, unless the rule lists the operation in `operation`. To detect the number on a
     /// running server, use `counterpart conform URL --pages counterpart.toml`.
-    FIRST_POSITION = "CP1570" "unknown first page or offset";
+    FIRST_POSITION = "CP1570" "unknown first page or offset" Plain;
     /// A `[[pages]]` rule doesn't set `items`, so the pager reads the response's only top-level
     /// array. However, the items could also be in a nested array or a map. If the server puts them
     /// there, the pager silently returns an empty list.
@@ -673,7 +676,7 @@ crate::code::codes! {
     /// `counterpart conform URL --pages counterpart.toml`.
     ///
     /// Pagers can't read maps. If the items are in a map, list the operation in `except`.
-    UNCERTAIN_ITEMS = "CP1571" "ambiguous items array";
+    UNCERTAIN_ITEMS = "CP1571" "ambiguous items array" Plain;
 
     /// `contentEncoding: binary` allows arbitrary bytes, but a part is only treated as a file if it
     /// has `format: binary`. This part becomes a `String` and is sent as text, so it can't hold
@@ -688,7 +691,7 @@ crate::code::codes! {
     /// ```yaml
     /// file: { type: string, contentEncoding: binary, format: binary }
     /// ```
-    BINARY_ENCODING = "CP1580" "a part with `contentEncoding: binary` is text";
+    BINARY_ENCODING = "CP1580" "a part with `contentEncoding: binary` is text" Plain;
     /// The scopes in a security requirement must be an array of strings. Any other value, including
     /// `null`, is an error for servers. Clients ignore it.
     ///
@@ -701,7 +704,7 @@ crate::code::codes! {
     /// ```yaml
     /// security: [{ token: [admin] }]
     /// ```
-    MALFORMED_SCOPES = "CP1581" "malformed scopes";
+    MALFORMED_SCOPES = "CP1581" "malformed scopes" Error;
 
     /// A client can only send a file as a binary part of a multipart body. Elsewhere it's a
     /// string, which the server may silently ignore. A part that's an object can't hold it either.
@@ -711,7 +714,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Use `multipart/form-data`, and give the part this schema.
-    FILELESS_UPLOAD = "CP1582" "an upload can't carry its file";
+    FILELESS_UPLOAD = "CP1582" "an upload can't carry its file" Plain;
     /// An event stream's `schema` applies to each event's data. This one describes the whole
     /// event, so a client fails or returns empty objects.
     ///
@@ -720,7 +723,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Use the schema of `data`, or describe whole events with `itemSchema`.
-    EVENT_WRAPPER = "CP1583" "a stream's schema is the event's wrapper";
+    EVENT_WRAPPER = "CP1583" "a stream's schema is the event's wrapper" Plain;
     /// Without a success response, `default` describes successes too. Here it has the schema that
     /// the document uses for errors, so a client decodes the result as an error object.
     ///
@@ -729,8 +732,33 @@ crate::code::codes! {
     /// ```
     ///
     /// Add the success response.
-    ERROR_AS_RESULT = "CP1584" "an operation returns its error type";
+    ERROR_AS_RESULT = "CP1584" "an operation returns its error type" Plain;
     /// This code is retired, because such a response gets a `Location` header in place of the file.
     /// You can remove it from `accept`.
-    REDIRECT_CONTENT = "CP1585" "a redirect declares a file";
+    REDIRECT_CONTENT = "CP1585" "a redirect declares a file" Plain;
+    /// `security` only applies at the root document's top level, and in an operation that isn't a
+    /// `$ref`. Anywhere else, it protects nothing. That includes the top level of another document
+    /// that supplies operations, unless the root has the same list.
+    ///
+    /// ```yaml
+    /// delete: { $ref: wipe.yaml, security: [{ token: [] }] }
+    /// ```
+    ///
+    /// Move the list into the operation itself, which is in `wipe.yaml` here.
+    ///
+    /// An overlay's `update` appends to `security`, and a caller only has to meet one requirement.
+    /// So to require an additional scheme, `remove` the list in an earlier action.
+    ///
+    /// For servers, this is an error unless `accept` lists the code.
+    INEFFECTIVE_SECURITY = "CP1586" "`security` has no effect" Acceptable;
+    /// The operation at an OAuth flow's `tokenUrl` inherits the document's `security`, so callers
+    /// would need a token to get one. This is only reported for servers.
+    ///
+    /// ```yaml
+    /// security: [{ oauth: [] }]
+    /// paths: { /token: { post: { operationId: getToken } } }
+    /// ```
+    ///
+    /// Give the operation `security: []`, and check the caller's credentials in its handler.
+    GUARDED_TOKEN_ENDPOINT = "CP1587" "a token endpoint requires a token" Plain;
 }

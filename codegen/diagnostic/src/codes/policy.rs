@@ -13,7 +13,7 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { body-limit: 8192 }
     /// ```
-    UNKNOWN_MEMBER = "CP2001" "unknown property in `x-counterpart`";
+    UNKNOWN_MEMBER = "CP2001" "unknown property in `x-counterpart`" Plain;
     /// An `x-counterpart` property has an invalid value. The message says what was expected.
     ///
     /// ```yaml
@@ -25,7 +25,7 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { body-limit: 8192 }
     /// ```
-    VALUE = "CP2002" "invalid value in `x-counterpart`";
+    VALUE = "CP2002" "invalid value in `x-counterpart`" Plain;
     /// A required `x-counterpart` property is missing.
     ///
     /// ```yaml
@@ -37,7 +37,7 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { gate: { object: bundle, id: { path: id }, permission: manage } }
     /// ```
-    MISSING_MEMBER = "CP2003" "missing property in `x-counterpart`";
+    MISSING_MEMBER = "CP2003" "missing property in `x-counterpart`" Plain;
     /// The version of the `x-counterpart` notation is missing or not supported.
     ///
     /// ```yaml
@@ -50,7 +50,7 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { notation: 1, problems: … }
     /// ```
-    NOTATION = "CP2004" "unsupported version of `x-counterpart`";
+    NOTATION = "CP2004" "unsupported version of `x-counterpart`" Plain;
 
     /// A problem code is used but not defined in `problems.codes`.
     ///
@@ -63,12 +63,12 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { problems: [bundle_stale, internal] }
     /// ```
-    UNKNOWN_CODE = "CP2010" "undefined problem code";
+    UNKNOWN_CODE = "CP2010" "undefined problem code" Plain;
     /// A problem code is defined, but no operation lists it in `problems`. Its type is generated
     /// and never used.
     ///
     /// Add the code to the operations that return it, or remove it.
-    UNUSED_CODE = "CP2011" "unused problem code";
+    UNUSED_CODE = "CP2011" "unused problem code" Plain;
     /// A problem code has no schema, and there is no default schema in `problems.schema`.
     ///
     /// ```yaml
@@ -82,7 +82,7 @@ crate::code::codes! {
     ///   schema: { $ref: '#/components/schemas/Problem' }
     ///   codes: { internal: { status: 500 } }
     /// ```
-    NO_ENVELOPE = "CP2012" "problem without a schema";
+    NO_ENVELOPE = "CP2012" "problem without a schema" Plain;
     /// A problem's schema must be an object with a property for the code. The schema must allow the
     /// problem's code and status. If the code defines `members`, it must also allow additional
     /// properties.
@@ -96,7 +96,7 @@ crate::code::codes! {
     /// ```yaml
     /// Problem: { type: object, properties: { code: { type: string }, message: { type: string } } }
     /// ```
-    ENVELOPE = "CP2013" "schema does not fit the problem code";
+    ENVELOPE = "CP2013" "schema does not fit the problem code" Plain;
     /// A problem code defines a property in `members` that its schema already has.
     ///
     /// ```yaml
@@ -107,7 +107,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Rename the property, or give the code its own `schema`.
-    MEMBER_CLASH = "CP2014" "duplicate problem property";
+    MEMBER_CLASH = "CP2014" "duplicate problem property" Plain;
     /// An error response's schema requires a `status` value that doesn't match its HTTP status. The
     /// operation is skipped.
     ///
@@ -123,7 +123,7 @@ crate::code::codes! {
     /// ```yaml
     /// schema: { properties: { status: { const: 403 }, code: { const: DENIED } } }
     /// ```
-    STATUS_PIN = "CP2015" "`status` doesn't match the response status";
+    STATUS_PIN = "CP2015" "`status` doesn't match the response status" Plain;
     /// An operation lists a problem code twice, or lists a code that's already in `everywhere` or
     /// `responses`.
     ///
@@ -136,7 +136,7 @@ crate::code::codes! {
     /// ```yaml
     /// problems: [internal, bundle_stale]
     /// ```
-    CODE_TWICE = "CP2016" "duplicate problem code";
+    CODE_TWICE = "CP2016" "duplicate problem code" Plain;
 
     /// `faults` tells the server to respond with a code or status that the operation doesn't
     /// document, so callers won't expect it.
@@ -154,7 +154,7 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { body-limit: 8192, problems: [invalid_body, body_too_large] }
     /// ```
-    FAULT_UNDOCUMENTED = "CP2020" "undocumented response to a fault";
+    FAULT_UNDOCUMENTED = "CP2020" "undocumented response to a fault" Plain;
     /// The server rejects some requests before they reach the handler. None of the operation's
     /// documented responses is suitable for this, so callers get an undocumented response.
     ///
@@ -185,7 +185,7 @@ crate::code::codes! {
     ///
     /// If there's no suitable response for a possible `denied` or `gate-unavailable` fault, this
     /// diagnostic is an error, and you can't accept it.
-    FAULT_UNANSWERED = "CP2021" "no response for a fault";
+    FAULT_UNANSWERED = "CP2021" "no response for a fault" Plain;
     /// Generated code responds to faults automatically. It can't build this response, because it
     /// has no value for a required property or header.
     ///
@@ -200,7 +200,7 @@ crate::code::codes! {
     /// ```yaml
     /// codes: { invalid_body: { status: 400, members: { hint: { schema: { type: string } } } } }
     /// ```
-    FAULT_UNFILLED = "CP2022" "response to a fault cannot be generated";
+    FAULT_UNFILLED = "CP2022" "response to a fault cannot be generated" Plain;
     /// `faults.parameter` names a parameter that does not exist.
     ///
     /// ```yaml
@@ -212,7 +212,7 @@ crate::code::codes! {
     /// ```yaml
     /// faults: { parameter: { limit: invalid_limit, '*': invalid_parameter } }
     /// ```
-    FAULT_PARAMETER = "CP2023" "unknown parameter in `faults`";
+    FAULT_PARAMETER = "CP2023" "unknown parameter in `faults`" Plain;
     /// `violations.into` specifies which property of an error response lists the validation errors.
     /// Either no rejection response has this property, or its type can't hold the list.
     ///
@@ -222,7 +222,7 @@ crate::code::codes! {
     ///
     /// Add the property to the problem's schema. It can be a string, an array of strings or, with
     /// `form: objects`, an array of objects with `pointer` and `detail`.
-    VIOLATIONS = "CP2024" "no property for violations";
+    VIOLATIONS = "CP2024" "no property for violations" Plain;
     /// `order` lists a phase twice, or lists it before a phase that it depends on.
     ///
     /// ```yaml
@@ -235,7 +235,7 @@ crate::code::codes! {
     /// ```yaml
     /// order: [parameter, unreadable, shape]
     /// ```
-    ORDER = "CP2025" "invalid order of phases";
+    ORDER = "CP2025" "invalid order of phases" Plain;
     /// The server sends some errors automatically, such as a 403 for a missing scope or a 500 when
     /// a handler fails. The operation documents a response for that status, but the server can't
     /// fill it in. Callers get a problem document instead, which violates the contract.
@@ -255,7 +255,7 @@ crate::code::codes! {
     ///
     /// If the server has no value for a required property, make it optional. To write such
     /// responses yourself, call `on_refusal` on the service, and accept this warning.
-    FAULT_UNUSABLE = "CP2026" "the server cannot fill a documented response";
+    FAULT_UNUSABLE = "CP2026" "the server cannot fill a documented response" Plain;
 
     /// A policy names a parameter that the operation does not have, or that has an unsuitable
     /// location or type.
@@ -271,7 +271,7 @@ crate::code::codes! {
     /// ```yaml
     /// x-counterpart: { gate: { object: bundle, id: { path: id }, permission: observe } }
     /// ```
-    PARAMETER = "CP2030" "unknown parameter in a policy";
+    PARAMETER = "CP2030" "unknown parameter in a policy" Plain;
     /// A policy refers to a property that the schema does not have.
     ///
     /// ```yaml
@@ -283,7 +283,7 @@ crate::code::codes! {
     /// ```yaml
     /// page: { items: /items, next: /next_cursor }
     /// ```
-    POINTER = "CP2031" "unknown property in a policy";
+    POINTER = "CP2031" "unknown property in a policy" Plain;
     /// An operation has a request body policy, but it either has no request body or accepts
     /// non-JSON bodies.
     ///
@@ -293,7 +293,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Remove the policy, or add a `requestBody`.
-    BODY = "CP2032" "policy for a missing request body";
+    BODY = "CP2032" "policy for a missing request body" Plain;
     /// An operation has a response policy, but no successful JSON response.
     ///
     /// ```yaml
@@ -303,7 +303,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Remove the policy, or add `content` to the response.
-    RESPONSE = "CP2033" "policy for a missing response";
+    RESPONSE = "CP2033" "policy for a missing response" Plain;
     /// `reject` forbids a property that's defined in the request body's schema.
     ///
     /// ```yaml
@@ -312,7 +312,7 @@ crate::code::codes! {
     ///
     /// Remove `slug` from the schema to reject it with this problem, or remove it from `reject` to
     /// accept it.
-    REJECT = "CP2034" "rejected property is part of the schema";
+    REJECT = "CP2034" "rejected property is part of the schema" Plain;
     /// This property or parameter can't be used as a cursor.
     ///
     /// ```yaml
@@ -329,7 +329,7 @@ crate::code::codes! {
     ///
     /// A schema that contains a cursor can only be used in responses, and only by operations with
     /// the same `position`.
-    CURSOR = "CP2035" "invalid cursor property";
+    CURSOR = "CP2035" "invalid cursor property" Plain;
     /// `operation.poll` names an operation that does not exist or was skipped.
     ///
     /// ```yaml
@@ -337,7 +337,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Use the `operationId` of the operation that reports the job's status.
-    POLL = "CP2036" "unknown operation in `poll`";
+    POLL = "CP2036" "unknown operation in `poll`" Plain;
     /// A `pass-through` operation declares something that its handler would bypass, or its `rest`
     /// parameter can't capture the remainder of the path.
     ///
@@ -356,5 +356,5 @@ crate::code::codes! {
     ///   get:
     ///     x-counterpart: { pass-through: { rest: path } }
     /// ```
-    PASS_THROUGH = "CP2037" "invalid pass-through operation";
+    PASS_THROUGH = "CP2037" "invalid pass-through operation" Plain;
 }

@@ -9,7 +9,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Set the cookie on the `reqwest::Client`, or use Counterpart's own client.
-    COOKIE = "CP4501" "cookie parameters are not supported by progenitor";
+    COOKIE = "CP4501" "cookie parameters are not supported by progenitor" Plain;
     /// progenitor only supports single values in paths and headers. In query strings, it also
     /// supports flat objects and lists sent as repeated parameters. Other styles and `content`
     /// aren't supported.
@@ -19,7 +19,7 @@ crate::code::codes! {
     /// ```
     ///
     /// An optional parameter is ignored; an operation with a required one is skipped.
-    PARAMETER_STYLE = "CP4502" "parameter style is not supported by progenitor";
+    PARAMETER_STYLE = "CP4502" "parameter style is not supported by progenitor" Plain;
     /// Two of an operation's parameters have the same Rust name, or a parameter has a name that
     /// progenitor reserves. progenitor would silently drop one of them, so the operation is
     /// skipped.
@@ -31,11 +31,11 @@ crate::code::codes! {
     /// ```
     ///
     /// Rename one of them.
-    PARAMETER_NAME = "CP4503" "parameter name conflicts in progenitor's client";
+    PARAMETER_NAME = "CP4503" "parameter name conflicts in progenitor's client" Plain;
     /// progenitor can send `application/json`, `application/octet-stream`, `text/plain`,
     /// `text/x-markdown`, and flat `application/x-www-form-urlencoded` bodies. Operations that
     /// accept none of these, such as multipart uploads, are skipped.
-    REQUEST_MEDIA = "CP4504" "request media type is not supported by progenitor";
+    REQUEST_MEDIA = "CP4504" "request media type is not supported by progenitor" Plain;
     /// Each progenitor method has a single return type, so an operation is skipped if its
     /// successful responses have different bodies.
     ///
@@ -44,17 +44,18 @@ crate::code::codes! {
     ///   '200': { description: Found., content: { application/json: { schema: { $ref: '#/components/schemas/Pet' } } } }
     ///   '204': { description: Nothing found. }
     /// ```
-    SUCCESS_BODIES = "CP4505" "responses with different bodies are not supported by progenitor";
+    SUCCESS_BODIES = "CP4505" "responses with different bodies are not supported by progenitor"
+        Plain;
     /// progenitor doesn't support event streams or JSON Lines. The operation is skipped.
-    STREAM = "CP4506" "streams are not supported by progenitor";
+    STREAM = "CP4506" "streams are not supported by progenitor" Plain;
     /// progenitor can't send `OPTIONS` or `TRACE` requests. The operation is skipped.
-    METHOD = "CP4507" "method is not supported by progenitor";
+    METHOD = "CP4507" "method is not supported by progenitor" Plain;
     /// progenitor can't represent this path and would send requests to the wrong URL, so the
     /// operation is skipped. This affects paths with repeated slashes, literal braces or a query
     /// string. Client-only operations that share another operation's path (see CP1514) are also
     /// skipped. So are pass-through operations, because progenitor would encode the slashes in the
     /// rest of the path.
-    PATH = "CP4508" "path is not supported by progenitor";
+    PATH = "CP4508" "path is not supported by progenitor" Plain;
     /// Two operations have the same method name in progenitor's client, or an operation's name
     /// clashes with one of the client's own methods. The later operation is skipped.
     ///
@@ -63,77 +64,77 @@ crate::code::codes! {
     /// ```
     ///
     /// Rename the operation.
-    OPERATION_NAME = "CP4509" "operation name conflicts in progenitor's client";
+    OPERATION_NAME = "CP4509" "operation name conflicts in progenitor's client" Plain;
     /// progenitor can't generate a valid type for this schema. The schema is skipped, along with
     /// everything that uses it.
     ///
     /// This affects properties or `enum` values whose Rust names collide, `enum` values that aren't
     /// strings or integers, and unions whose schemas can't contain the discriminator.
-    TYPE = "CP4510" "schema is not supported by progenitor";
+    TYPE = "CP4510" "schema is not supported by progenitor" Plain;
     /// The operation uses a schema that was skipped, so it is skipped as well. Another diagnostic
     /// explains the reason.
-    NEEDS_TYPE = "CP4511" "operation uses a skipped schema";
+    NEEDS_TYPE = "CP4511" "operation uses a skipped schema" Plain;
 
     /// progenitor's methods always take the request body, even if it is optional.
-    BODY_OPTIONAL = "CP4520" "optional request body is required by progenitor";
+    BODY_OPTIONAL = "CP4520" "optional request body is required by progenitor" Plain;
     /// progenitor supports one media type per request and response. JSON is preferred; the others
     /// are ignored.
-    MEDIA_IGNORED = "CP4521" "only one media type is used by progenitor";
+    MEDIA_IGNORED = "CP4521" "only one media type is used by progenitor" Plain;
     /// progenitor only decodes `application/json`. This response is returned as a stream of bytes.
-    BYTES = "CP4522" "response is returned as bytes";
+    BYTES = "CP4522" "response is returned as bytes" Plain;
     /// progenitor doesn't generate types for response headers. Look them up by name, as in
     /// `response.headers().get("location")`.
-    HEADERS = "CP4523" "response headers have no type";
+    HEADERS = "CP4523" "response headers have no type" Plain;
     /// progenitor has no type for this status. The call returns `Error::UnexpectedResponse`, which
     /// contains the response.
     ///
     /// This affects redirects and protocol upgrades. It also affects errors without a body, if the
     /// operation has other errors with one.
-    STATUS = "CP4524" "status is returned as an unexpected response";
+    STATUS = "CP4524" "status is returned as an unexpected response" Plain;
     /// progenitor has one error type per operation. If the error bodies disagree about a property,
     /// it becomes an untyped JSON value. If they aren't objects, the whole body does. Non-JSON
     /// errors are returned as `Error::InvalidResponsePayload`.
-    ERROR_BODIES = "CP4525" "errors are merged into one type";
+    ERROR_BODIES = "CP4525" "errors are merged into one type" Plain;
 
     /// progenitor sends `Accept: application/json`, but this contract's errors use a different
     /// media type, such as `application/problem+json`. The client can still decode them. If the
     /// server checks `Accept`, it must allow `application/json` for these errors.
-    ACCEPT = "CP4526" "`Accept` header does not cover errors";
+    ACCEPT = "CP4526" "`Accept` header does not cover errors" Plain;
 
     /// An optional property is also nullable, and `null` means something different from omitting
     /// it. progenitor uses a single `Option` for both and never sends `null`, so a patch can't
     /// reset the property.
-    NULL = "CP4530" "`null` cannot be sent by progenitor";
+    NULL = "CP4530" "`null` cannot be sent by progenitor" Plain;
     /// progenitor omits optional lists and maps that are empty, so a patch cannot clear the
     /// property.
-    EMPTY = "CP4531" "empty lists cannot be sent by progenitor";
+    EMPTY = "CP4531" "empty lists cannot be sent by progenitor" Plain;
     /// This constraint is left out of the document passed to progenitor, because either OpenAPI 3.0
     /// or progenitor doesn't support it. The client doesn't check it, but the server still does.
     ///
     /// This affects conditions, property name patterns, tuples, uniqueness by property, and the
     /// `maxItems` of long fixed-length arrays.
-    NOT_CHECKED = "CP4532" "restriction is not checked by the client";
+    NOT_CHECKED = "CP4532" "restriction is not checked by the client" Plain;
     /// Secrets are visible in the `Debug` output of progenitor's types. Do not log them.
-    SECRET = "CP4533" "secret is visible in debug output";
+    SECRET = "CP4533" "secret is visible in debug output" Plain;
     /// progenitor would interpret this regular expression differently, because it doesn't set the
     /// `u` flag that `\p{L}` and `\u{…}` require. The client doesn't check the pattern, but the
     /// server still does.
-    PATTERN = "CP4534" "pattern is not checked by the client";
+    PATTERN = "CP4534" "pattern is not checked by the client" Plain;
     /// progenitor cannot generate this default value. The property is optional and has no default.
-    DEFAULT = "CP4535" "default value is ignored by progenitor";
+    DEFAULT = "CP4535" "default value is ignored by progenitor" Plain;
     /// progenitor's client doesn't send credentials. Set them as default headers on the
     /// `reqwest::Client`, or in a hook.
-    CREDENTIALS = "CP4536" "credentials are not sent by progenitor";
+    CREDENTIALS = "CP4536" "credentials are not sent by progenitor" Plain;
     /// progenitor sends the contract's version in a header. Characters that aren't valid in a
     /// header are removed.
-    VERSION = "CP4537" "version contains invalid characters for a header";
+    VERSION = "CP4537" "version contains invalid characters for a header" Plain;
     /// progenitor ignores `allowReserved: true` and percent-encodes reserved characters.
-    RESERVED = "CP4538" "`allowReserved` is ignored by progenitor";
+    RESERVED = "CP4538" "`allowReserved` is ignored by progenitor" Plain;
 
     /// progenitor rejected this operation for a reason that Counterpart doesn't recognize, so the
     /// operation is skipped. See the note for progenitor's error message.
-    REJECTED = "CP4540" "operation rejected by progenitor";
+    REJECTED = "CP4540" "operation rejected by progenitor" Plain;
     /// progenitor generated invalid Rust for the whole document, although each operation works
     /// separately. No client is generated.
-    BROKEN = "CP4541" "no client generated by progenitor";
+    BROKEN = "CP4541" "no client generated by progenitor" Plain;
 }

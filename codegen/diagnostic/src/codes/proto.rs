@@ -13,7 +13,7 @@ crate::code::codes! {
     /// ```proto
     /// message Plan { StoredPlan plan = 1; }
     /// ```
-    SYNTAX = "CP5001" "invalid Protocol Buffers document";
+    SYNTAX = "CP5001" "invalid Protocol Buffers document" Plain;
     /// A proto file or one of its imports is missing or unreadable, or an import could refer to two
     /// different files.
     ///
@@ -26,12 +26,12 @@ crate::code::codes! {
     /// `status.proto`, `code.proto` and `error_details.proto` in `google/rpc`, and
     /// `annotations.proto`, `http.proto`, `httpbody.proto` and `field_behavior.proto` in
     /// `google/api`.
-    IMPORT = "CP5002" "document cannot be read";
+    IMPORT = "CP5002" "document cannot be read" Plain;
     /// The input files define no service, message or enum, so there is nothing to generate.
     ///
     /// Types from imported files are only generated if the input files use them. Pass every file
     /// you need as an input.
-    NO_SERVICE = "CP5004" "nothing to generate";
+    NO_SERVICE = "CP5004" "nothing to generate" Plain;
     /// Two types, methods or fields have the same name in Rust.
     ///
     /// ```proto
@@ -40,7 +40,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Rename one of them.
-    NAME_CLASH = "CP5005" "names are identical in Rust";
+    NAME_CLASH = "CP5005" "names are identical in Rust" Plain;
     /// Publishing requires a version, but proto files don't have one. For `shop.proto`, set it at
     /// the top of `shop.counterpart.toml`, or in `contract.toml` if the contract has that file:
     ///
@@ -50,7 +50,7 @@ crate::code::codes! {
     ///
     /// For CustomResourceDefinitions, set the `app.kubernetes.io/version` label, or run
     /// `counterpart publish --version 1.0.0`.
-    NO_VERSION = "CP5006" "contract without a version";
+    NO_VERSION = "CP5006" "contract without a version" Plain;
 
     /// If any method's options set `error` or `event_stream`, the service must specify its error
     /// codes, its error message type and its protocol version:
@@ -62,14 +62,14 @@ crate::code::codes! {
     ///   protocol_major: 1
     /// };
     /// ```
-    SERVICE_OPTION = "CP5010" "service is missing the `counterpart.v1.service` option";
+    SERVICE_OPTION = "CP5010" "service is missing the `counterpart.v1.service` option" Plain;
     /// `errors_from` must be the fully qualified name of the error code enum, including its
     /// package.
     ///
     /// ```proto
     /// errors_from: "provider.v1.ErrorCode"
     /// ```
-    ERRORS_FROM = "CP5011" "`errors_from` is not an enum";
+    ERRORS_FROM = "CP5011" "`errors_from` is not an enum" Plain;
     /// `error_detail` must be the fully qualified name of the error message type, including its
     /// package:
     ///
@@ -90,14 +90,14 @@ crate::code::codes! {
     /// ```
     ///
     /// Any other fields are included in the generated errors.
-    ERROR_DETAIL = "CP5012" "`error_detail` is not an error message";
+    ERROR_DETAIL = "CP5012" "`error_detail` is not an error message" Plain;
     /// Each error code, except the value 0, must specify its gRPC status (1 to 16) and whether
     /// callers may retry:
     ///
     /// ```proto
     /// ERROR_CODE_INVALID = 1 [(counterpart.v1.code) = {grpc_status: 3 retry: RETRY_RULE_NEVER}];
     /// ```
-    CODE_OPTION = "CP5013" "error code without status or retry rule";
+    CODE_OPTION = "CP5013" "error code without status or retry rule" Plain;
 
     /// Each method must specify its effect, its errors and its timeout:
     ///
@@ -110,28 +110,28 @@ crate::code::codes! {
     ///   timeout_seconds: 3600
     /// };
     /// ```
-    METHOD_OPTION = "CP5020" "method is missing the `counterpart.v1.method` option";
+    METHOD_OPTION = "CP5020" "method is missing the `counterpart.v1.method` option" Plain;
     /// A method lists an error code that isn't in the `errors_from` enum.
     ///
     /// Omit the enum's prefix: write `NOT_FOUND`, not `ERROR_CODE_NOT_FOUND`.
-    UNKNOWN_CODE = "CP5021" "undefined error code";
+    UNKNOWN_CODE = "CP5021" "undefined error code" Plain;
     /// A method lists an error code twice. Remove one of them.
-    CODE_TWICE = "CP5022" "duplicate error code";
+    CODE_TWICE = "CP5022" "duplicate error code" Plain;
     /// Generated code can return `TIMEOUT`, `CANCELLED` and `INTERNAL` from every method, so every
     /// method must list them:
     ///
     /// ```proto
     /// error: ["INVALID", "TIMEOUT", "CANCELLED", "INTERNAL"]
     /// ```
-    MISSING_CODE = "CP5023" "missing error code";
+    MISSING_CODE = "CP5023" "missing error code" Plain;
     /// Each method must specify its effect as `EFFECT_READ`, `EFFECT_MUTATE` or `EFFECT_NEGOTIATE`.
     /// The effect determines when a call can be retried.
-    EFFECT = "CP5024" "method without an effect";
+    EFFECT = "CP5024" "method without an effect" Plain;
     /// Each method must specify its timeout in seconds, such as `timeout_seconds: 60`.
-    TIMEOUT = "CP5025" "method without a timeout";
+    TIMEOUT = "CP5025" "method without a timeout" Plain;
     /// Each method must have an `operation` name that is unique in its service, such as `operation:
     /// "apply"`. It stays the same if the method is renamed.
-    OPERATION = "CP5026" "missing or duplicate operation name";
+    OPERATION = "CP5026" "missing or duplicate operation name" Plain;
 
     /// A method with `event_stream: true` must return a stream of messages with this structure:
     ///
@@ -145,13 +145,13 @@ crate::code::codes! {
     ///   }
     /// }
     /// ```
-    EVENT_SHAPE = "CP5030" "invalid event message";
+    EVENT_SHAPE = "CP5030" "invalid event message" Plain;
     /// `event_stream: true` requires a method that returns a stream:
     ///
     /// ```proto
     /// rpc Apply(ApplyRequest) returns (stream ApplyEvent);
     /// ```
-    EVENT_STREAM = "CP5031" "`event_stream` without a stream";
+    EVENT_STREAM = "CP5031" "`event_stream` without a stream" Plain;
 
     /// A declarations file, such as `shop.counterpart.toml`, has invalid TOML, an unknown key or
     /// conflicting entries. This example shows every supported key:
@@ -174,7 +174,7 @@ crate::code::codes! {
     /// [fields]
     /// "shop.v1.BuyRequest.card" = { secret = true, required = true }
     /// ```
-    DECLARATIONS = "CP5032" "invalid declarations";
+    DECLARATIONS = "CP5032" "invalid declarations" Plain;
     /// A declarations file refers to a service, method, field, message, status or error that
     /// doesn't exist.
     ///
@@ -184,7 +184,7 @@ crate::code::codes! {
     /// [methods."shop.v1.Shop/Buy"]
     /// errors = ["NotFound"]
     /// ```
-    UNDEFINED_NAME = "CP5033" "undefined name in declarations";
+    UNDEFINED_NAME = "CP5033" "undefined name in declarations" Plain;
     /// Two of a method's errors look the same on the wire, so a client can't tell which one it
     /// received.
     ///
@@ -198,7 +198,7 @@ crate::code::codes! {
     /// ```toml
     /// NoCustomer = { status = "NOT_FOUND", reason = "NO_CUSTOMER" }
     /// ```
-    ALIKE_ERRORS = "CP5034" "errors that cannot be told apart";
+    ALIKE_ERRORS = "CP5034" "errors that cannot be told apart" Plain;
     /// A standard option or proto2 construct has no effect on the generated code. Everything else
     /// is still generated.
     ///
@@ -219,7 +219,7 @@ crate::code::codes! {
     ///
     /// If you have the encoded message, you can also read its extensions with prost-reflect, since
     /// `FILE_DESCRIPTOR_SET` describes them. Decode a `DynamicMessage` and call `get_extension`.
-    IGNORED = "CP5035" "option has no effect";
+    IGNORED = "CP5035" "option has no effect" Plain;
 
     /// Only editions 2023 and 2024 are supported. A newer edition can change a file's meaning, so
     /// Counterpart doesn't fall back to an older one.
@@ -233,19 +233,19 @@ crate::code::codes! {
     /// ```proto
     /// edition = "2024";
     /// ```
-    EDITION = "CP5040" "edition is not supported";
+    EDITION = "CP5040" "edition is not supported" Plain;
     /// A file is neither UTF-8 nor UTF-16. Save it as UTF-8.
     ///
     /// An invalid character in a comment is only a warning, and appears as `�` in the
     /// documentation. Anywhere else it's an error, because it would change a default value or a
     /// rule.
-    ENCODING = "CP5041" "file is not UTF-8";
+    ENCODING = "CP5041" "file is not UTF-8" Plain;
     /// There's a declarations file next to the input files, but its name doesn't match any proto,
     /// so it's ignored.
     ///
     /// Declarations for `shop.proto` or `shop.binpb` belong in `shop.counterpart.toml`. Rename the
     /// file.
-    STRAY_DECLARATIONS = "CP5042" "declarations are not read";
+    STRAY_DECLARATIONS = "CP5042" "declarations are not read" Plain;
     /// A `.binpb`, `.pb`, `.desc` or `.protoset` file must be an uncompressed, binary
     /// `google.protobuf.FileDescriptorSet` containing at least one file. You can create one with
     /// either of these commands:
@@ -254,7 +254,7 @@ crate::code::codes! {
     /// protoc --include_imports --include_source_info --descriptor_set_out=api.binpb api.proto
     /// buf build --output api.binpb
     /// ```
-    DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
+    DESCRIPTOR_SET = "CP5043" "invalid descriptor set" Plain;
     /// An imported file defines services. Unlike tonic's generator, Counterpart only generates
     /// services from the input files. From imports, it only generates the types that the inputs
     /// use.
@@ -272,7 +272,7 @@ crate::code::codes! {
     ///
     /// This is a warning if the file is in the same package as an input. Extern packages and
     /// well-known libraries such as `google/longrunning` aren't reported.
-    IMPORTED_SERVICES = "CP5044" "imported services are not generated";
+    IMPORTED_SERVICES = "CP5044" "imported services are not generated" Plain;
     /// prost only supports proto2 and proto3, so files that use editions are converted to one or
     /// the other. There are two cases that neither can express.
     ///
@@ -295,7 +295,7 @@ crate::code::codes! {
     /// int32 size = 1;
     /// int32 limit = 2 [default = 10];
     /// ```
-    FEATURE = "CP5045" "feature cannot be generated";
+    FEATURE = "CP5045" "feature cannot be generated" Plain;
     /// A proto2 or proto3 file uses the `features` option, which is only valid with editions. It
     /// has no effect on the generated code, and `protoc` rejects the file.
     ///
@@ -310,7 +310,7 @@ crate::code::codes! {
     /// syntax = "proto3";
     /// message Page { optional int32 size = 1; }
     /// ```
-    STRAY_FEATURES = "CP5046" "`features` without an edition";
+    STRAY_FEATURES = "CP5046" "`features` without an edition" Plain;
     /// A file that uses editions contains both an open enum and something that requires proto2,
     /// such as a default value. Generated code and `counterpart diff` treat the enum as open.
     ///
@@ -323,7 +323,7 @@ crate::code::codes! {
     /// However, `FILE_DESCRIPTOR_SET` describes the file as proto2, where enums are closed. A
     /// reflection client may then drop unknown enum values, or reject a proto3 file that uses the
     /// enum. To avoid this, move open enums to a separate file.
-    OPEN_ENUM = "CP5047" "open enum is closed in reflection";
+    OPEN_ENUM = "CP5047" "open enum is closed in reflection" Plain;
 
     /// `(buf.validate.field)` rules must match the field's type. Repeated fields and maps have
     /// their own rules, and `unique` doesn't apply to messages.
@@ -337,7 +337,7 @@ crate::code::codes! {
     /// ```proto
     /// repeated string tags = 1 [(buf.validate.field).repeated.items.string.min_len = 1];
     /// ```
-    RULE_TYPE = "CP5060" "rule doesn't match the field's type";
+    RULE_TYPE = "CP5060" "rule doesn't match the field's type" Plain;
     /// A `pattern` must use RE2 syntax, which doesn't support lookarounds or backreferences.
     ///
     /// ```proto
@@ -349,7 +349,7 @@ crate::code::codes! {
     /// ```proto
     /// string name = 1 [(buf.validate.field).string = { pattern: "^[a-z]+$", not_in: ["admin"] }];
     /// ```
-    RULE_PATTERN = "CP5061" "invalid pattern in a rule";
+    RULE_PATTERN = "CP5061" "invalid pattern in a rule" Plain;
     /// `(buf.validate.message).oneof` must list at least one of the message's fields, with no
     /// duplicates.
     ///
@@ -360,11 +360,15 @@ crate::code::codes! {
     ///   string team = 2;
     /// }
     /// ```
-    ONEOF_RULE = "CP5062" "invalid `oneof` rule";
+    ONEOF_RULE = "CP5062" "invalid `oneof` rule" Plain;
     /// Generated servers enforce protovalidate rules, but not protoc-gen-validate options or rules
     /// that are newer than Counterpart. If a message from another crate has an invalid rule, none
     /// of its rules are enforced. Validation also doesn't descend from such a message into messages
-    /// from non-extern packages. Check these conditions in the handler.
+    /// from non-extern packages.
+    ///
+    /// For servers, such a rule in a request is an error. Check the condition in the handler, and
+    /// add the code to `accept`. A protoc-gen-validate rule is only a warning if its field also has
+    /// protovalidate rules.
     ///
     /// CEL rules and predefined rules are enforced too:
     ///
@@ -375,7 +379,7 @@ crate::code::codes! {
     /// To use these rules in a build script, enable the `cel` feature on both `counterpart-build`
     /// and `counterpart-grpc`. If it's missing from `counterpart-build`, this diagnostic is an
     /// error.
-    RULE_NOT_ENFORCED = "CP5063" "rule is not enforced";
+    RULE_NOT_ENFORCED = "CP5063" "rule is not enforced" Acceptable;
     /// `google.api.field_behavior = REQUIRED` isn't enforced where it could reject a legitimate
     /// request. This applies to numbers, booleans and enums for which zero is meaningful, to a
     /// `oneof` with only some fields marked, and to fields documented as belonging only in a
@@ -402,7 +406,7 @@ crate::code::codes! {
     /// message" or "initial request". For example, in Pub/Sub's `StreamingPull`, only the first
     /// message may set `subscription`. This relies on comments, so a descriptor set must include
     /// source information for it to work.
-    REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
+    REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced" Plain;
     /// A CEL rule has a syntax error, uses an undefined field, variable or function, mixes
     /// incompatible types, or doesn't return a `bool` or `string`.
     ///
@@ -441,7 +445,7 @@ crate::code::codes! {
     /// - for `bytes`: `contains`, `startsWith`, `endsWith`
     /// - for lists of scalars: `unique`
     /// - for messages: `getField`
-    RULE_EXPRESSION = "CP5065" "CEL rule cannot be compiled";
+    RULE_EXPRESSION = "CP5065" "CEL rule cannot be compiled" Plain;
 
     /// A `google.api.http` rule is invalid, so its REST route isn't served. The method's other
     /// routes and gRPC aren't affected.
@@ -453,7 +457,7 @@ crate::code::codes! {
     /// The path must start with `/`. Path variables must refer to non-repeated request fields that
     /// can be written as a string. `body` and `response_body` must refer to top-level fields, and a
     /// `GET` can't have a `body`.
-    HTTP_RULE = "CP5070" "invalid `google.api.http` rule";
+    HTTP_RULE = "CP5070" "invalid `google.api.http` rule" Plain;
     /// Two `google.api.http` rules match the same requests. Only the first is served over REST.
     ///
     /// ```proto
@@ -462,7 +466,7 @@ crate::code::codes! {
     /// ```
     ///
     /// Change one of the paths, or add a custom verb, as in `/orders/{code}:find`.
-    HTTP_CONFLICT = "CP5071" "`google.api.http` rules match the same requests";
+    HTTP_CONFLICT = "CP5071" "`google.api.http` rules match the same requests" Plain;
 
     /// Your workspace implements a service's trait, but never calls its constructor, so calls fail
     /// with `UNIMPLEMENTED`. Register the service, with its own authenticator unless it's public:
@@ -472,17 +476,17 @@ crate::code::codes! {
     /// ```
     ///
     /// If it's served from another workspace, add this code to `accept`.
-    UNSERVED_SERVICE = "CP5080" "service isn't added to a server";
+    UNSERVED_SERVICE = "CP5080" "service isn't added to a server" Plain;
     /// A service that you implement has `google.api.http` routes, but the generated crate's `rest`
     /// feature is off. Enable it, and replace `grpc::server()` with
     /// `grpc::rest::server(api::REST_BINDINGS)`.
     ///
     /// If a gateway serves the routes, add this code to `accept`.
-    UNSERVED_ROUTES = "CP5081" "REST routes aren't served";
+    UNSERVED_ROUTES = "CP5081" "REST routes aren't served" Plain;
     /// If a project's `src/lib.rs` has a `SERVICES` list, health checks and reflection only cover
     /// the services in it. Update that list when you add or rename a service, or change its
     /// package.
-    UNLISTED_SERVICE = "CP5082" "service is missing from health checks and reflection";
+    UNLISTED_SERVICE = "CP5082" "service is missing from health checks and reflection" Plain;
 
     /// A name can't be used in Rust, so you need to rename it. Either it consists entirely of
     /// underscores, or prost would generate code that doesn't compile. That happens if a map of
@@ -495,5 +499,5 @@ crate::code::codes! {
     ///
     /// If there's no such name, code generation failed on a valid document. Please report this as a
     /// Counterpart bug, and include the error message.
-    MESSAGES = "CP5090" "messages cannot be generated";
+    MESSAGES = "CP5090" "messages cannot be generated" Plain;
 }

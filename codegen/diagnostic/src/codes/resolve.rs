@@ -16,7 +16,7 @@ crate::code::codes! {
     /// Inside a name, escape `/` as `~1` and `~` as `~0`. For example, the `/pets/{id}` path is
     /// `#/paths/~1pets~1{id}`. A pointer can't pass through another reference, so refer to that
     /// reference's target directly.
-    DANGLING = "CP1001" "reference target does not exist";
+    DANGLING = "CP1001" "reference target does not exist" Plain;
     /// A reference must be a string. The part after `#` must be a JSON pointer or, in OpenAPI 3.1,
     /// an `$anchor` name.
     ///
@@ -29,7 +29,7 @@ crate::code::codes! {
     /// ```yaml
     /// schema: { $ref: '#/components/schemas/Bundle' }
     /// ```
-    REFERENCE_FORM = "CP1002" "invalid reference";
+    REFERENCE_FORM = "CP1002" "invalid reference" Plain;
     /// A chain of references loops back to its start without ever reaching a definition.
     ///
     /// ```yaml
@@ -43,7 +43,7 @@ crate::code::codes! {
     /// ```yaml
     /// Tree: { type: object, properties: { left: { $ref: '#/components/schemas/Tree' } } }
     /// ```
-    CIRCLE = "CP1003" "references form a cycle";
+    CIRCLE = "CP1003" "references form a cycle" Plain;
     /// Counterpart doesn't download referenced documents, because a contract must always generate
     /// the same code on every machine.
     ///
@@ -56,11 +56,11 @@ crate::code::codes! {
     /// ```yaml
     /// schema: { $ref: schemas/bundle.yaml }
     /// ```
-    REMOTE = "CP1004" "reference to a remote document";
+    REMOTE = "CP1004" "reference to a remote document" Plain;
     /// A chain contains more than 100 references before it reaches a definition.
     ///
     /// Point the first reference directly at the final target.
-    CHAIN = "CP1005" "chain of references is too long";
+    CHAIN = "CP1005" "chain of references is too long" Plain;
     /// These entries have no effect next to `$ref`.
     ///
     /// ```yaml
@@ -84,7 +84,7 @@ crate::code::codes! {
     ///
     /// In OpenAPI 3.0, `{ $ref: …, nullable: true }` doesn't allow `null`. To get an `Option`,
     /// write `{ allOf: [{ $ref: … }], nullable: true }`.
-    IGNORED_SIBLINGS = "CP1006" "property next to `$ref` is ignored";
+    IGNORED_SIBLINGS = "CP1006" "property next to `$ref` is ignored" Plain;
     /// Several schemas in a document have the same `$anchor`, so references to it are ambiguous.
     ///
     /// ```yaml
@@ -98,7 +98,7 @@ crate::code::codes! {
     /// ```yaml
     /// C: { $ref: '#/components/schemas/A' }
     /// ```
-    AMBIGUOUS_ANCHOR = "CP1007" "ambiguous `$anchor`";
+    AMBIGUOUS_ANCHOR = "CP1007" "ambiguous `$anchor`" Plain;
     /// The target of a `$dynamicRef` depends on how the schema was reached, but a Rust type can
     /// only have one definition. `$dynamicRef` is therefore only supported if exactly one
     /// `$dynamicAnchor` has that name.
@@ -112,7 +112,7 @@ crate::code::codes! {
     /// ```yaml
     /// items: { $ref: '#/components/schemas/Pet' }
     /// ```
-    DYNAMIC_REFERENCE = "CP1008" "`$dynamicRef` with several possible targets";
+    DYNAMIC_REFERENCE = "CP1008" "`$dynamicRef` with several possible targets" Plain;
     /// Inside a schema that has an `$id`, relative references are resolved against the `$id`, not
     /// the document.
     ///
@@ -129,5 +129,5 @@ crate::code::codes! {
     /// Bundle:
     ///   properties: { cloud: { $ref: '#/components/schemas/Cloud' } }
     /// ```
-    UNKNOWN_ID = "CP1009" "no schema with this `$id`";
+    UNKNOWN_ID = "CP1009" "no schema with this `$id`" Plain;
 }

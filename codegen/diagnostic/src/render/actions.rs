@@ -21,7 +21,8 @@ struct PathAction<'a> {
 }
 
 /// Returns the actions of all the diagnostics in order, without duplicates.
-pub(super) fn combined<'d>(diagnostics: impl Iterator<Item = &'d Diagnostic>) -> Vec<String> {
+#[must_use]
+pub fn combined<'d>(diagnostics: impl Iterator<Item = &'d Diagnostic>) -> Vec<String> {
     let mut repairs: Vec<Vec<&str>> = diagnostics.map(|found| found.actions().collect()).collect();
     let mut seen = HashSet::new();
     repairs.retain(|repair| seen.insert(repair.clone()));
@@ -42,6 +43,9 @@ pub(super) fn combined<'d>(diagnostics: impl Iterator<Item = &'d Diagnostic>) ->
             actions.push(format!("{BEFORE_PATHS}{}{AFTER_PATHS}{change}", paths.join("','")));
         }
     }
+    // Different repairs can share an action, such as the one that defines a scheme.
+    let mut seen = HashSet::new();
+    actions.retain(|action| seen.insert(action.clone()));
     actions
 }
 

@@ -7,6 +7,7 @@ mod line;
 mod losses;
 mod text;
 
+pub use actions::combined as combined_actions;
 pub use causes::grouped;
 pub use losses::{loss_report, missing_operations, without_losses};
 pub use text::{summary, text, text_of};

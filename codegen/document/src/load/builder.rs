@@ -29,6 +29,8 @@ pub(super) struct Builder {
     sorted: HashMap<u32, Box<[u32]>>,
     /// Pairs of entries with the same name in one object: the first one and its duplicate.
     duplicates: Vec<(u32, u32)>,
+    /// See [`Document::repeated_bytes`].
+    pub(super) repeated_bytes: u64,
 }
 
 /// Converts an index of a vector. It always fits, since files are limited to 64 MiB.
@@ -49,6 +51,7 @@ impl Builder {
             name: NONE,
             sorted: HashMap::new(),
             duplicates: Vec::new(),
+            repeated_bytes: 0,
         }
     }
 
@@ -338,6 +341,7 @@ impl Builder {
             nodes: self.nodes,
             names: self.names,
             sorted: self.sorted,
+            repeated_bytes: self.repeated_bytes,
         })
     }
 }

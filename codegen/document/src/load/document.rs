@@ -47,6 +47,12 @@ pub(super) struct Text {
     pub(super) owned: bool,
 }
 
+impl Text {
+    pub(super) fn len(self) -> usize {
+        (self.end - self.start) as usize
+    }
+}
+
 /// A node as it is stored. The indices can be [`NONE`].
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Raw {
@@ -85,6 +91,8 @@ pub struct Document {
     pub(super) names: Vec<Name>,
     /// The entries of large objects, sorted by name.
     pub(super) sorted: HashMap<u32, Box<[u32]>>,
+    /// The bytes that YAML aliases add to the text.
+    pub(super) repeated_bytes: u64,
 }
 
 impl Document {

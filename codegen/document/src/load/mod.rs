@@ -43,6 +43,7 @@ mod yaml;
 pub use document::{Document, Identity, NodeId};
 pub use files::{Disk, Files, Public};
 pub use node::{Items, Kind, Member, Members, Node};
+pub(crate) use overlay::other_files::help as overlay_reference_help;
 #[doc(hidden)]
 pub use reference::{normalize, with_base};
 pub use stream::yaml_documents;

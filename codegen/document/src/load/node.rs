@@ -112,6 +112,12 @@ impl<'a> Node<'a> {
         self.key_span().unwrap_or_else(|| self.span())
     }
 
+    /// Returns true for a value that an overlay has added, which has no text in the document.
+    pub fn is_from_overlay(self) -> bool {
+        let place = self.place();
+        place.start == place.end
+    }
+
     /// The text in the source, including quotes.
     pub fn written(self) -> &'a str {
         let raw = self.raw();

@@ -157,7 +157,7 @@ impl Workspace {
         }
         let root = workspace.files.first()?;
         let mut found = root.diagnostics.clone();
-        for overlay in applied.iter().filter(|_| root.document.is_some() && workspace.is_split()) {
+        for overlay in applied.iter().filter(|_| root.document.is_some()) {
             overlay::other_files::report(overlay.root(), &workspace, &mut found);
         }
         found.extend(refusals);
@@ -374,6 +374,9 @@ impl Loader<'_> {
         })?;
         let source = self.sources.get(id);
         let mut document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
+        let repeated = document.as_ref().map_or(0, |document| document.repeated_bytes);
+        self.bytes_left = self.bytes_left.saturating_sub(repeated);
+
         // The root document is read first.
         for overlay in std::mem::take(&mut self.overlays) {
             document =

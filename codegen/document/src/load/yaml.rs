@@ -172,6 +172,7 @@ impl Reader<'_> {
             }
             Event::Alias { anchor_id, .. } => match self.anchored_text(anchor_id) {
                 Some(text) => {
+                    self.count_bytes(text.len(), &range)?;
                     self.builder.name(range.start, range.end, text);
                     self.expect(Expect::Value);
                 }

@@ -1,7 +1,7 @@
 //! Properties next to `$ref`.
 
 use super::Resolver;
-use crate::load::{Member, Node, Version};
+use crate::load::{Member, Node, Version, overlay_reference_help};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, codes};
 
 /// The kind of object that contains a reference. It determines which other properties are allowed.
@@ -47,12 +47,19 @@ pub(super) fn report(
     let names: Vec<String> = ignored.iter().map(|member| format!("`{}`", member.name)).collect();
     let verb = if names.len() == 1 { "is" } else { "are" };
     let message = format!("{} {verb} ignored next to `$ref`", names.join(", "));
-    let diagnostic = ignored.iter().fold(
-        Diagnostic::unsupported(codes::resolve::IGNORED_SIBLINGS, message),
-        |diagnostic, member| diagnostic.at(member.name_span, "has no effect here"),
-    );
+    let is_overlaid = ignored.iter().any(|member| has_overlay_value(member.value));
+    let code =
+        if is_overlaid { codes::load::OVERLAY_REFERENCE } else { codes::resolve::IGNORED_SIBLINGS };
+    let diagnostic =
+        ignored.iter().fold(Diagnostic::unsupported(code, message), |diagnostic, member| {
+            diagnostic.at(member.name_span, "has no effect here")
+        });
     let is_in_target = |member: &Member<'_>| target.and_then(|it| it.get(member.name)).is_some();
     let diagnostic = match position {
+        _ if is_overlaid => {
+            let reference = node.get("$ref").and_then(Node::as_str).unwrap_or_default();
+            diagnostic.note("an overlay has added this").help(overlay_reference_help(reference))
+        }
         Position::Object if ignored.iter().all(is_in_target) => {
             diagnostic.help("remove them, since the reference's target defines its own")
         }
@@ -72,6 +79,11 @@ pub(super) fn report(
         }
     }
     diagnostics.push(diagnostic);
+}
+
+fn has_overlay_value(node: Node<'_>) -> bool {
+    let mut children = node.items().chain(node.members().map(|member| member.value));
+    node.is_from_overlay() || children.any(has_overlay_value)
 }
 
 /// Descriptions are always used, and extensions can have a meaning for other tools.

@@ -163,7 +163,13 @@ fn split() -> Vec<Fixture> {
     let taking = "openapi: 3.1.0\ncomponents: { schemas: { A: { $ref: .env } } }\n";
     let mut hidden = one(codes::load::UNRELATED_FILE, "openapi.yaml", taking);
     hidden.files.push((".env", bytes("TOKEN=dummy")));
-    vec![missed, one(codes::load::DESCRIPTION_FILE, "openapi.yaml", described), hidden]
+
+    let mut beside = overlaid(
+        codes::load::OVERLAY_REFERENCE,
+        "{ target: \"$['x-a']\", update: { maxLength: 3 } }",
+    );
+    beside.files[0] = ("openapi.yaml", bytes("openapi: 3.0.3\nx-a: { $ref: '#/x-b' }\nx-b: {}\n"));
+    vec![missed, one(codes::load::DESCRIPTION_FILE, "openapi.yaml", described), hidden, beside]
 }
 
 fn swagger() -> Vec<Fixture> {

@@ -66,6 +66,21 @@ fn alias_bombs_are_rejected() {
 }
 
 #[test]
+fn aliases_of_a_long_text_are_rejected() {
+    let long = "a".repeat(100_000);
+    for (anchor, alias) in [
+        (format!("&a {long}"), "*a"),
+        (format!("&a [{long}]"), "*a"),
+        (format!("&a {{ ? {long} : 1 }}"), "{ <<: *a }"),
+        (format!("&a {long}"), "{ *a : 1 }"),
+        (format!("{{ ? &a {long} : 1 }}"), "*a"),
+    ] {
+        let aliases = vec![alias; 700].join(", ");
+        rejected("long.yaml", &format!("a: {anchor}\nb: [{aliases}]\n"), "CP0032");
+    }
+}
+
+#[test]
 fn many_duplicate_names_are_rejected() {
     let repeated: Vec<&str> = vec!["\"a\": 1"; 200_000];
     rejected("a.json", &format!("{{{}}}", repeated.join(",")), "CP0016");

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_diagnostic::SourceId;
 use counterpart_model::references::{in_definition, in_media, in_type, with_holders};
 use counterpart_model::{
-    Additional, Contract, Definition, Direction, Member, OneWay, Presence, Shape, TypeId, Types,
+    Contract, Definition, Direction, Member, OneWay, Presence, Shape, TypeId, Types,
 };
 
 use crate::print::free_name::with_suffix;
@@ -38,6 +38,13 @@ pub(super) fn split(contract: &mut Contract) -> bool {
             in_type(&mut parameter.ty, &mut use_parameters);
         }
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
+    }
+
+    // This needs the one-way properties of all types, which `fit` removes.
+    for id in contract.types.ids() {
+        let definition = contract.types.get(id);
+        let assertions = contract.types.directed_assertions(definition, definition.direction);
+        contract.types.get_mut(id).assertions = assertions;
     }
 
     let mut has_unused = !requests.is_empty();
@@ -121,9 +128,6 @@ fn fit(definition: &mut Definition) {
     let unsent: Vec<String> =
         object.members.extract_if(.., is_unsent).map(|member| member.name.wire).collect();
 
-    // The other side may send such a property anyway. That's no violation, and a server's map
-    // mustn't hold it. To a client, it's like any undeclared property.
-    if choices.omits_read_only || object.additional == Additional::Closed {
-        choices.skipped = unsent;
-    }
+    // The other side may send such a property anyway. That's no violation, and no map may hold it.
+    choices.skipped = unsent;
 }

@@ -134,13 +134,15 @@ impl Declared {
     /// Like [`new`](Self::new), for a place whose declaration has no word for a secret. The view
     /// hides it: `Vec<Pin> as Hidden<Vec<AsString>>`.
     pub(crate) fn hiding(ty: &Type, scope: &mut Scope<'_>) -> Self {
-        let mut declared = Self::new(ty, scope);
-        if shows_secret(&scope.contract.types, ty) {
-            let hidden = scope.decoding_name("counterpart::own::Hidden");
-            let inner = declared.view.map_or_default(|view| format!("<{view}>"));
-            declared.view = Some(hidden + &inner);
-        }
-        declared
+        let declared = Self::new(ty, scope);
+        if shows_secret(&scope.contract.types, ty) { declared.hidden(scope) } else { declared }
+    }
+
+    /// Hides the value in `Debug` output.
+    pub(crate) fn hidden(self, scope: &mut Scope<'_>) -> Self {
+        let hidden = scope.decoding_name("counterpart::own::Hidden");
+        let inner = self.view.map_or_default(|view| format!("<{view}>"));
+        Self { view: Some(hidden + &inner), ..self }
     }
 
     /// The type of a property, parameter or header field.

@@ -1,7 +1,7 @@
 //! Types of bodies that one operation has: enums over several media types, and structs of multipart
 //! bodies.
 
-use counterpart_model::{Content, Docs, Media, Part, Presence};
+use counterpart_model::{Content, Docs, Media, Part, Presence, Type};
 
 use super::{content, parameter, traits};
 use crate::context::scope::Scope;
@@ -135,7 +135,7 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
             let null =
                 if part.is_null_if_missing(&scope.contract.types) { ".nullable()" } else { "" };
             let content = format!("text({name}, {media}){kind}{empty}{null}");
-            (Declared::hiding(ty, scope), content, decode_value(ty, scope).declared())
+            (declared(part, ty, scope), content, decode_value(ty, scope).declared())
         }
         Content::Json(ty)
         | Content::Form { ty, .. }
@@ -145,14 +145,14 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
             let list = if part.takes_lists(&scope.contract.types) { ".or_list()" } else { "" };
             let kind = parameter::json_kind(part.json_kind.as_ref(), scope);
             (
-                Declared::hiding(ty, scope),
+                declared(part, ty, scope),
                 format!("json({name}, {media}){list}{kind}"),
                 decode_value(ty, scope).declared(),
             )
         }
         Content::Bytes | Content::Multipart(_) | Content::Empty => (
             scope.import("counterpart::Body").into(),
-            format!("bytes({name}, {media})"),
+            format!("bytes({name}, {media}){}", content::file_length(part.file_length, scope)),
             String::new(),
         ),
     };
@@ -174,6 +174,14 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         format!("{content} => {presence}{limits}{space}{decoding}"),
     );
     Entry { required, ..entry }
+}
+
+fn declared(part: &Part, ty: &Type, scope: &mut Scope<'_>) -> Declared {
+    if part.is_write_only {
+        Declared::new(ty, scope).hidden(scope)
+    } else {
+        Declared::hiding(ty, scope)
+    }
 }
 
 /// `text`, followed by the limits of the part.

@@ -1,12 +1,14 @@
 //! Contents of bodies: the Rust type of a media type, and its declaration.
 
-use counterpart_model::{Content, Definition, Field, Kind, Media, RequestBody, Shape, Type, Types};
+use counterpart_model::{
+    Content, Definition, Field, FileLength, Kind, Media, RequestBody, Shape, Type, Types,
+};
 
 use super::body_kind::kind_call;
 use super::parameter;
 use crate::context::scope::Scope;
 use crate::custom_types::Declared;
-use crate::print::literal::{list, string};
+use crate::print::literal::{integer, list, string};
 use crate::types::decoding::decode_value;
 
 /// A body in a declaration.
@@ -117,7 +119,7 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
             (format!("events({wire}){}", framing(media, ty, scope)), Some(ty))
         }
         Content::JsonLines(ty) => (format!("lines({wire}){}", list_call(ty, scope)), Some(ty)),
-        Content::Bytes => (format!("bytes({wire})"), None),
+        Content::Bytes => (format!("bytes({wire}){}", file_length(media.file_length, scope)), None),
         Content::Multipart(_) => (format!("multipart({wire})"), None),
         Content::Empty => (format!("empty({wire})"), None),
     };
@@ -188,6 +190,15 @@ pub(super) fn text_kind(ty: &Type, scope: &Scope<'_>) -> &'static str {
         Kind::Bare => ".bare()",
         _ => "",
     }
+}
+
+/// Returns the call that makes a server check the length of a file, if it has limits.
+pub(super) fn file_length(length: FileLength, scope: &Scope<'_>) -> String {
+    if length == FileLength::default() || !scope.sides.server() {
+        return String::new();
+    }
+    let max = length.max.map_or("u64::MAX".to_owned(), |max| integer(max.into()));
+    format!(".length({}..={max})", integer(length.min.unwrap_or(0).into()))
 }
 
 /// Returns the call that makes a server decode forms as a request's JSON, if it should: a clause

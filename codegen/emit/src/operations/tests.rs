@@ -108,6 +108,8 @@ fn with_bodies_of_several_media_types(contract: &mut Contract, operation: &mut O
         repeated,
         min_items: None,
         max_items: None,
+        file_length: counterpart_model::FileLength::default(),
+        is_write_only: false,
         presence,
         headers: Vec::new(),
     };
@@ -144,6 +146,8 @@ fn required_nulls_and_limits_of_parts_reach_the_runtime() {
             repeated: false,
             min_items: None,
             max_items: None,
+            file_length: counterpart_model::FileLength::default(),
+            is_write_only: false,
             presence,
             headers: Vec::new(),
         };

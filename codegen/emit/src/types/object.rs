@@ -1,6 +1,6 @@
 //! Objects, which become structs.
 
-use counterpart_model::{Additional, Assertion, Definition, Member, Object, Presence};
+use counterpart_model::{Additional, Assertion, Definition, Member, Object, OneWay, Presence};
 
 use super::asserted::asserted;
 use super::building::{self, Settable};
@@ -160,7 +160,8 @@ fn property_with(
 }
 
 fn presence(member: &Member, scope: &Scope<'_>) -> &'static str {
-    let secret = member.secret || shows_secret(&scope.contract.types, &member.ty);
+    let is_write_only = matches!(member.one_way, Some(OneWay::WriteOnly { .. }));
+    let secret = member.secret || is_write_only || shows_secret(&scope.contract.types, &member.ty);
     match (&member.presence, secret) {
         (Presence::Required, false) => "required",
         (Presence::Required, true) => "secret",

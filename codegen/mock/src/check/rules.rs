@@ -20,9 +20,10 @@ pub(crate) struct DefinitionRules {
 }
 
 impl DefinitionRules {
-    pub(super) fn of(definition: &Definition) -> Self {
+    pub(super) fn of(definition: &Definition, types: &model::Types) -> Self {
         let mut builder = Builder { types: Vec::new() };
-        let mut rules = builder.rules(&definition.assertions).to_vec();
+        let request = model::Direction { request: true, response: false };
+        let mut rules = builder.rules(&types.directed_assertions(definition, request)).to_vec();
         let mut selector = None;
         match &definition.shape {
             Shape::Object(object) => rules.extend(builder.without_fields(object)),

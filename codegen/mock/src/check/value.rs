@@ -56,7 +56,8 @@ impl Checker<'_> {
 
     fn definition(self, definition: &Definition, value: Value<'_>) -> Option<()> {
         let _level = value.descend()?;
-        let derived = self.0.rules.of(definition, || DefinitionRules::of(definition));
+        let derived =
+            self.0.rules.of(definition, || DefinitionRules::of(definition, &self.0.contract.types));
         match &definition.shape {
             Shape::Object(object) => self.object(object, value),
             Shape::Enum(values) => enumeration(values, value),

@@ -43,7 +43,7 @@ pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
             }
             format => format,
         };
-        Media::new(text(&media.media_type), format)
+        Media::new(text(&media.media_type), format).length(length(media.file_length))
     });
     // The mock lists the JSON's form as its last media type, and guards it as a server does.
     let form = body.json_form.as_ref().and_then(|_| u8::try_from(body.media.len() - 1).ok());
@@ -74,6 +74,10 @@ pub(crate) fn format(types: &Types, content: &Content) -> Format {
     }
 }
 
+fn length(file: model::FileLength) -> std::ops::RangeInclusive<u64> {
+    file.min.unwrap_or(0)..=file.max.unwrap_or(u64::MAX)
+}
+
 fn text_format(types: &Types, ty: &Type) -> Format {
     match model::Kind::of_plain_text(types, ty) {
         model::Kind::Whole => Format::text().whole(),
@@ -88,7 +92,7 @@ fn part(types: &Types, part: &model::Part) -> PartRule {
         Content::Bytes | Content::Multipart(_) | Content::Empty => Format::Bytes,
         _ => Format::Json,
     };
-    let rule = PartRule::new(text(&part.name.wire), format);
+    let rule = PartRule::new(text(&part.name.wire), format).length(length(part.file_length));
     let rule = part.json_kind.as_ref().map_or(rule, |of| rule.json_kind(one(kind(of))));
     let rule = if part.is_never_empty(types) { rule.never_empty() } else { rule };
     let rule = if part.is_null_if_missing(types) { rule.nullable() } else { rule };

@@ -176,3 +176,32 @@ async fn a_scalar_variant_does_not_hide_the_tag_of_the_others() {
         assert!(reply.text().contains(expected), "{value}: {}", reply.text());
     }
 }
+
+#[tokio::test]
+async fn a_file_must_have_its_declared_length() {
+    for (limit, status) in [("minLength: 1", 400), ("maxLength: 1", 204)] {
+        let keywords = format!("properties: {{ a: {{ type: string, format: binary, {limit} }} }}");
+        assert_eq!(upload(&with_body("multipart/form-data", &keywords), &["a"]).await, status);
+    }
+}
+
+#[tokio::test]
+async fn conditions_only_require_what_their_direction_has() {
+    let schema = "{ required: [done], if: { properties: { done: { const: true } } }, \
+                  then: { required: [key, at, result] }, properties: { done: { const: true }, \
+                  key: { writeOnly: true }, at: { readOnly: true }, result: {} } }";
+    let example = "example: { done: true, at: 1, result: 2 }";
+    let content = |more| format!("content: {{ application/json: {{ schema: {schema}, {more} }} }}");
+    let mock = mock(&format!(
+        "paths: {{ /: {{ post: {{ requestBody: {{ {} }}, responses: {{ '200': {{ description: A., {} }} }} }} }} }}",
+        content(""),
+        content(example)
+    ));
+    let post = |body: &str| format!("POST /\nContent-Type: application/json\n\n{body}");
+
+    let reply = send(&mock, &post(r#"{"done":true,"key":1,"result":2}"#)).await;
+    assert_eq!(reply.json(), serde_json::json!({ "done": true, "at": 1, "result": 2 }));
+    for body in [r#"{"done":true,"key":1}"#, r#"{"done":true,"result":2}"#] {
+        assert_eq!(send(&mock, &post(body)).await.status, 400, "{body}");
+    }
+}

@@ -39,7 +39,8 @@
 //
 // Before and after step 4, `misdescribed/` warns about valid operations that probably don't match
 // their server, such as an upload with no place for the file. With `Options::only_schemas`,
-// `schema_file.rs` replaces all five steps.
+// `schema_file.rs` replaces all five steps. After step 4, `read_only.rs` reports the inputs that a
+// server would lose to `readOnly`.
 //
 // The steps share these:
 //
@@ -74,6 +75,7 @@ pub(crate) mod path_item;
 pub(crate) mod pattern;
 mod policy;
 mod problem;
+mod read_only;
 pub(crate) mod schema;
 mod schema_file;
 mod sections;
@@ -242,15 +244,20 @@ fn lower_document<'w>(mut lowering: Lowering<'w>) -> (Option<Lowered<'w>>, Diagn
     begin_webhook_problems(&mut lowering, &webhooks);
     drafts.extend(lower_sites(&mut lowering, selected.webhooks.iter().copied()));
 
+    security::misplaced::check(&mut lowering, &selected.operations);
+
     let unselected = selected.others.iter().map(|site| (site.path, site.method)).collect();
     let sites: Vec<Site<'w>> = selected.operations.into_iter().chain(selected.others).collect();
     misdescribed::check(&mut lowering, &drafts, &sites);
-    security::misplaced::check(&mut lowering);
 
     let options = lowering.options.clone();
+    let skipped_parts = std::mem::take(&mut lowering.skipped.read_only_parts);
     let (mut lowered, mut diagnostics) = contract(lowering, drafts);
 
-    // These two steps need the finished types.
+    // These steps need the finished types.
+    if !options.has_no_server {
+        read_only::check(&lowered, &options, skipped_parts, &mut diagnostics);
+    }
     let workspace = lowered.resolver.workspace();
     misdescribed::objects::check(workspace, &options, &lowered.contract.types, &mut diagnostics);
     lowered.pages = paging::apply(&options, &sites, &mut lowered.contract, &mut diagnostics);
@@ -517,6 +524,9 @@ fn finish<'a>(
     mixed_versions::explain(lowering.resolver, &mut diagnostics);
     sections::explain(lowering.resolver, &mut diagnostics);
     lowering.skipped.report(lowering.resolver, &mut diagnostics);
+    if lowering.options.is_tolerant_client && lowering.options.is_client_only() {
+        skipped::tolerate_missing_schemas(lowering.resolver, &mut diagnostics);
+    }
     diagnostics.sort();
     let answers = prepared.all;
     let registry = lowering.notation.registry;

@@ -8,7 +8,7 @@ use super::context::Lowering;
 use super::operation::Site;
 use super::overlay;
 use super::path_item::declared_operations;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, Severity, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, LossKind, Severity, Span, codes};
 use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::load::{Node, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
@@ -21,6 +21,8 @@ pub(super) struct Skipped<'a> {
     pub(super) causes: Vec<Span>,
     /// The current operation's ignored `Authorization` parameter, with its diagnostic.
     pub(super) authorization: Option<(Node<'a>, Diagnostic)>,
+    /// The names of the `readOnly` parts in requests, each with its multipart body's schema.
+    pub(super) read_only_parts: Vec<(Node<'a>, &'a str)>,
     /// Repairs for the diagnostics at these positions.
     pub(super) repairs: HashMap<Span, Repair>,
     parts: Vec<(LossKind, String, Vec<Span>)>,
@@ -73,6 +75,33 @@ impl Skipped<'_> {
         let (advice, actions) = self.repairs.get(&found.labels.first()?.span)?;
         let applies = found.severity == Severity::Skipped && !actions.is_empty();
         applies.then(|| found.clone().help_with_actions(advice, actions))
+    }
+}
+
+/// Turns each broken reference to one of a document's own schemas into a warning. A tolerant client
+/// only loses that schema's type, and its user can't correct the document.
+pub(super) fn tolerate_missing_schemas(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
+    let broken = resolver.broken_references().into_iter();
+    let schemas = broken.filter(|(_, position)| *position == Position::Schema);
+    let targets: HashMap<Span, &str> = schemas
+        .filter_map(|(text, _)| {
+            Some((text.span(), text.as_str().filter(|to| to.starts_with('#'))?))
+        })
+        .collect();
+    let target = |found: &Diagnostic| {
+        let label = found.labels.first().filter(|_| found.code == codes::resolve::DANGLING)?;
+        targets.get(&label.span).copied()
+    };
+
+    diagnostics.amend(|found| {
+        let warning =
+            target(found).map(|_| Diagnostic { severity: Severity::Warning, ..found.clone() });
+        Some(warning?.error_for(ErrorFor::OwnersUnlessAccepted))
+    });
+    let lost: Vec<_> =
+        diagnostics.iter().filter_map(|one| Some((target(one)?, one.clone()))).collect();
+    for (target, cause) in lost {
+        diagnostics.mark_loss(LossKind::Schema, target.to_owned(), Some(cause));
     }
 }
 

@@ -58,8 +58,13 @@ impl Omissions {
             diagnostics.iter().filter(|found| found.code.id == codes::lower::IDENTICAL_VARIANTS.id);
         let merged_unions = merged.filter_map(|found| Some(found.labels.first()?.span)).collect();
         let ignored = diagnostics.iter().filter(|found| {
-            [codes::operation::UNKNOWN_MEMBER, codes::resolve::IGNORED_SIBLINGS]
-                .contains(&found.code)
+            [
+                codes::operation::UNKNOWN_MEMBER,
+                codes::operation::INEFFECTIVE_SECURITY,
+                codes::resolve::IGNORED_SIBLINGS,
+                codes::load::OVERLAY_REFERENCE,
+            ]
+            .contains(&found.code)
         });
         let ignored = ignored.flat_map(|found| &found.labels).map(|label| label.span).collect();
         Self { unenforced, merged_unions, gaps: gaps.collect(), ignored, is_whole }

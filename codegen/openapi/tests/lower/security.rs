@@ -31,6 +31,21 @@ components:
 }
 
 #[test]
+fn misplaced_requirements() {
+    check(
+        "misplaced_requirements",
+        "\
+security: [{ oauth: [] }]
+paths:
+  /a: { security: [{ admin: [] }], get: { operationId: read, responses: { '204': { description: Done. } } } }
+  /token: { post: { operationId: logIn, responses: { '204': { description: Done. } } } }
+components:
+  securitySchemes: { oauth: { type: oauth2, flows: { password: { tokenUrl: /token, scopes: {} } } } }
+",
+    );
+}
+
+#[test]
 fn unknown_schemes() {
     check(
         "unknown_schemes",

@@ -279,7 +279,12 @@ fn a_direction_without_effect_is_an_error_for_servers_if_it_would_change_a_type(
         let (_, diagnostics) = lower(&document, &[]);
         assert_eq!(diagnostics.len(), count, "{document}");
         assert!(diagnostics.iter().all(|one| one.error_for == Some(ErrorFor::Servers)));
-        remedied(&document, &diagnostics);
+        if keyword == "readOnly" {
+            // Marking the whole property could delete an input.
+            assert!(diagnostics.iter().all(|one| one.actions().next().is_none()));
+        } else {
+            remedied(&document, &diagnostics);
+        }
     }
 }
 

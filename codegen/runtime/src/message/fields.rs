@@ -272,9 +272,18 @@ impl Fields {
     }
 
     /// Adds a parameter that consists of bytes.
-    pub(crate) fn push_bytes(&mut self, bodies: Vec<Body>) {
+    pub(crate) fn push_bytes(&mut self, bodies: Vec<Body>, (min, max): (u64, u64)) {
         let state = if bodies.is_empty() { State::Absent } else { State::Bytes };
         let index = self.states.len();
+        if bodies.iter().filter_map(Body::length).any(|length| !(min..=max).contains(&length)) {
+            self.faults.push(FieldFault {
+                index,
+                pointer: String::new(),
+                message: error_text::bytes(min, max).to_string(),
+                kind: FaultKind::Invalid(ViolationKind::Constraint),
+            });
+        }
+
         let mine = self.bodies.get_mut().unwrap_or_else(std::sync::PoisonError::into_inner);
         mine.extend(bodies.into_iter().map(|body| (index, body)));
         self.states.push((state, 0..0));

@@ -97,12 +97,21 @@ pub struct Media {
     pub format: Format,
     #[cfg_attr(not(feature = "client"), allow(dead_code, reason = "only clients read it"))]
     pub(crate) kind: BodyKind,
+    /// The fewest and the most bytes of a request's file.
+    #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only servers read it"))]
+    pub(crate) length: (u64, u64),
 }
 
 impl Media {
     /// Combines a media type with the format of its content.
     pub const fn new(media_type: &'static str, format: Format) -> Self {
-        Self { media_type, format, kind: BodyKind::Other }
+        Self { media_type, format, kind: BodyKind::Other, length: (0, u64::MAX) }
+    }
+
+    /// Makes a server refuse a file whose length in bytes is outside this range.
+    #[must_use]
+    pub const fn length(self, bytes: std::ops::RangeInclusive<u64>) -> Self {
+        Self { length: (*bytes.start(), *bytes.end()), ..self }
     }
 
     /// States that the JSON is a string without a format.

@@ -27,6 +27,8 @@ pub struct PartRule {
     is_never_empty: bool,
     is_nullable: bool,
     takes_lists: bool,
+    /// The fewest and the most bytes of a file.
+    length: (u64, u64),
     /// Set for [`NO_OTHERS`](Self::NO_OTHERS), which describes no part.
     refuses_others: bool,
     /// The parts that such a rule ignores instead.
@@ -47,6 +49,7 @@ impl PartRule {
             is_never_empty: false,
             is_nullable: false,
             takes_lists: false,
+            length: (0, u64::MAX),
             refuses_others: false,
             skipped: &[],
         }
@@ -75,6 +78,12 @@ impl PartRule {
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
+    }
+
+    /// Refuses a file whose length in bytes is outside this range.
+    #[must_use]
+    pub const fn length(self, bytes: std::ops::RangeInclusive<u64>) -> Self {
+        Self { length: (*bytes.start(), *bytes.end()), ..self }
     }
 
     /// Reads a missing text part as `null`.
@@ -240,7 +249,7 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
             part.style = Style::Json;
         }
         if matches!(rule.format, Format::Bytes) {
-            fields.push_bytes(own.into_iter().map(body_of).collect());
+            fields.push_bytes(own.into_iter().map(body_of).collect(), rule.length);
         } else {
             fields.push(|out| push(out, rule, &own, encoding));
         }

@@ -443,13 +443,13 @@ impl<'a> Pipeline<'a> {
         let Some(media) = self.accepted.get(index) else { return Ok(()) };
         match media.format {
             Format::Multipart(rules) => {
-                if let Some(body) = self.take_stream()? {
+                if let Some(body) = self.take_stream(media)? {
                     let parts = Box::pin(receive_parts(body, self.context, rules)).await?;
                     self.set_content(parts);
                 }
             }
             format if format.is_streamed() => {
-                if let Some(body) = self.take_stream()? {
+                if let Some(body) = self.take_stream(media)? {
                     if !matches!(format, Format::Bytes) {
                         let room = self.context.room_for_items();
                         self.context.watch_body().set_room(Arc::new(room));
@@ -503,9 +503,15 @@ impl<'a> Pipeline<'a> {
     }
 
     /// Takes the body for reading it while it arrives.
-    fn take_stream(&mut self) -> Result<Option<crate::message::body::Body>, Rejection> {
-        let body = self.take_body(receive::limit(self.context, &self.inner.options))?;
-        Ok(body.map(|body| receive::streamed(body, self.context, &self.inner.options)))
+    fn take_stream(
+        &mut self,
+        media: &Media,
+    ) -> Result<Option<crate::message::body::Body>, Rejection> {
+        let (min, max) = media.length;
+        let limit = receive::limit(self.context, &self.inner.options).min(max);
+        let body = self.take_body(limit)?;
+        body.map(|body| receive::streamed(body, (min, limit), self.context, &self.inner.options))
+            .transpose()
     }
 
     /// Takes the body unless it was taken before. A body that announces too many bytes stays

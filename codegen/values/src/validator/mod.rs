@@ -11,8 +11,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{
-    Additional, Array, Definition, JsonType, Literal, Map, Member, Object, OneWay, Pattern,
-    Presence, Shape, Text, Tuple, Type, TypeId, Types,
+    Additional, Array, Definition, Direction, JsonType, Literal, Map, Member, Object, OneWay,
+    Pattern, Presence, Shape, Text, Tuple, Type, TypeId, Types,
 };
 use regex::Regex;
 use serde_json::Value;
@@ -159,7 +159,10 @@ impl<'c> Validator<'c> {
         self.depth.set(depth + 1);
         let mut checked = self.shape(&definition.shape, value);
         if checked.is_ok() && !definition.assertions.is_empty() {
-            checked = self.assertions(&definition.assertions, value).map(drop);
+            let request = self.side == Side::Request;
+            let direction = Direction { request, response: !request };
+            let assertions = self.types().directed_assertions(definition, direction);
+            checked = self.assertions(&assertions, value).map(drop);
         }
         self.depth.set(depth);
         checked

@@ -222,6 +222,9 @@ fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product 
         codes::policy::FAULT_UNANSWERED.id,
         codes::policy::FAULT_UNUSABLE.id,
         codes::operation::UNQUOTED_EVENTS.id,
+        codes::operation::GUARDED_TOKEN_ENDPOINT.id,
+        codes::lower::READ_ONLY_INPUT.id,
+        codes::lower::EMPTY_REQUEST_OBJECT.id,
     ]
     .contains(&code);
     let sides = if is_about_servers { Sides::Both } else { Sides::Client };

@@ -185,7 +185,7 @@ fn every_operation_is_supported() {
 #[test]
 fn a_tolerant_client_is_not_told_of_checks_that_it_ignores_anyway() {
     let strict = generate(|build| build);
-    assert_eq!(codes(&strict), ["CP1105", "CP1111", "CP1514"]);
+    assert_eq!(codes(&strict), ["CP1111", "CP1514"]);
 
     let tolerant = generate(Build::tolerant);
     assert_eq!(codes(&tolerant), ["CP1514"]);

@@ -357,7 +357,7 @@ fn ledger(layout: Layout) -> Vec<File> {
 
 /// Each kind of type in each position.
 fn everything() -> Build {
-    Build::new(root().join("tests/toolkit/constructs/everything.yaml"))
+    Build::new(root().join("tests/toolkit/constructs/everything.yaml")).accept("CP1546")
 }
 
 fn with_own_types(build: Build) -> Build {

@@ -1,5 +1,6 @@
 //! Tests of the generator as a whole.
 
+mod accounts;
 #[cfg(feature = "full")]
 mod agreement;
 mod borrowed_types;

@@ -320,7 +320,7 @@ fn callers_have_no_method_for_an_array_with_a_bad_entry() {
 
 /// This shape isn't in the compiled document, since it would make every build print a warning.
 #[test]
-fn an_undefined_scheme_is_skipped_on_every_side() {
+fn an_undefined_scheme_only_skips_the_side_that_authenticates() {
     let document = include_str!("../../constructs/security.yaml");
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("undefined-scheme.yaml");
     std::fs::write(&path, document.replace("{ basic: [] }", "{ other: [] }")).unwrap();
@@ -328,9 +328,12 @@ fn an_undefined_scheme_is_skipped_on_every_side() {
     for sides in [Sides::Both, Sides::Client, Sides::Server] {
         let build = Build::new(&path).sides(sides);
         let contract = build.generate(&mut |_| ()).unwrap().into_product().contract.unwrap();
-        for operations in [contract.operations, contract.webhooks.operations] {
+        let senders = [Sides::Client, Sides::Server];
+        let lists = [contract.operations, contract.webhooks.operations];
+        for (operations, sender) in lists.into_iter().zip(senders) {
             let has = |name| operations.iter().any(|one| one.names.wire.ends_with(name));
-            assert!(has("either") && !has("reversed"), "{sides:?}");
+            assert!(has("either"), "{sides:?}");
+            assert_eq!(has("reversed"), sides == sender, "{sides:?}");
         }
     }
 }

@@ -77,5 +77,5 @@ fn a_server_implements_no_conversion_for_a_shared_error_body() {
         let sharing = orders.clone().extern_schemas(folder.join("common.yaml"), module);
         assert!(!has_conversion(sharing), "{module}");
     }
-    assert!(has_conversion(orders));
+    assert!(has_conversion(orders.accept("CP1175")));
 }

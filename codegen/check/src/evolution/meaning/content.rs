@@ -1,8 +1,8 @@
 //! Parameters, header fields and the content of media types.
 
 use counterpart_model::{
-    Content, Field, HeaderField, Media, Parameter, ParameterStyle, Part as FormPart, PathTemplate,
-    Place, Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace,
+    Content, Field, FileLength, HeaderField, Media, Parameter, ParameterStyle, Part as FormPart,
+    PathTemplate, Place, Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace,
 };
 
 use super::super::graph::{Node, NodeId, Part, Role};
@@ -97,6 +97,7 @@ impl<'c> Builder<'c, '_> {
                 ends_with_done,
                 refuses_other_parts,
                 skipped_parts: _,
+                file_length: _,
                 has_quoted_strings,
                 rust: _,
             } = media;
@@ -167,6 +168,8 @@ impl<'c> Builder<'c, '_> {
             name,
             docs: _,
             json_kind: _,
+            file_length,
+            is_write_only: _,
         } = part;
         let mut node = Node::default();
         self.remark(&mut node, Topic::RustName, &name.rust);
@@ -176,7 +179,9 @@ impl<'c> Builder<'c, '_> {
         node.state(Topic::Repeatable, *repeated);
         range(&mut node, *min_items, *max_items, [Constraint::MinItems, Constraint::MaxItems]);
         self.headers(&mut node, headers);
-        let content = self.content(content);
+        let mut content = self.content(content);
+        let FileLength { min, max } = *file_length;
+        range(&mut content, min, max, [Constraint::MinLength, Constraint::MaxLength]);
         node.part(Part::Schema, self.graph.add(content));
         self.graph.add(node)
     }

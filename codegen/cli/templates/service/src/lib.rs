@@ -14,6 +14,7 @@ impl App {
     /// Builds the service for the contract's operations. Tests can call it in-process.
     pub fn into_service(self) -> Service {
         let api = my_service_api::server::Router { my_service_api: self };
+        // For existing clients that bend the contract, as with `?flag=True`, add `.tolerant()`.
         api.into_service()
     }
 }

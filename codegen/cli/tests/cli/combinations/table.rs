@@ -61,8 +61,8 @@ pub(super) const CONFLICTS: &[Conflict] = &[
     refused("server keep", "3.1", "only for client-only crates"),
     refused("both keep", "3.1", "only for client-only crates"),
     refused("keep from-types", "3.1 client lender-3.1", "which is a types-only crate"),
-    refused("3.0 lender-3.1", "from-client", "use the same version in both documents"),
-    refused("3.0 lender-3.1", "from-types", "but this contract reads it as OpenAPI 3.0"),
+    refused("3.0 lender-3.1", "client from-client", "use the same version in both documents"),
+    refused("3.0 lender-3.1", "client from-types", "but this contract reads it as OpenAPI 3.0"),
     refused("3.1 from-types lender-2.0", "", "use the same version in both documents"),
     Conflict {
         choices: "tolerant from-types lender-strict",

@@ -131,20 +131,12 @@ fn a_part_that_was_skipped_last_time_is_named() {
     let mistyped = "{ $ref: '#/components/schemas/Ordr' }";
     let both = |first| format!("{{ allOf: [{first}, {{ properties: {{ id: {{}} }} }}] }}");
     let operation = "placeOrder: operation was skipped last time";
+    let named = "operationId: placeOrder\n      parameters: []";
+    let broken = "parameters: [{ $ref: '#/Typo' }]";
     // Each row has a text in the document, its two successive replacements, and the expected line.
     for (index, (original, faulty, repaired, expected)) in [
-        (
-            "Id: placeOrder",
-            "Id: placeOrder\n      security: [{ typo: [] }]",
-            "Id: placeOrder",
-            operation,
-        ),
-        (
-            "operationId: placeOrder",
-            "security: [{ typo: [] }]",
-            "security: []",
-            "postOrders: operation was skipped",
-        ),
+        (named, format!("operationId: placeOrder\n      {broken}").as_str(), named, operation),
+        (named, broken, "parameters: []", "postOrders: operation was skipped"),
         (reference, mistyped, reference, "placeOrder: request body: type changed from any value"),
         (
             reference,

@@ -56,8 +56,7 @@ fn sections_are_followed_next_to_webhooks_and_overloaded_paths() {
 
 #[test]
 fn operations_in_a_followed_section_use_the_roots_types() {
-    let pet =
-        "{ type: object, required: [id], properties: { id: { type: integer, readOnly: true } } }";
+    let pet = "{ type: object, properties: { id: { type: integer, readOnly: true } } }";
     let root =
         by_sections("sections-shapes", &format!("components: {{ schemas: {{ Pet: {pet} }} }}"));
     generate(&root);
@@ -133,7 +132,7 @@ fn an_unreadable_section_names_the_cause() {
 fn an_ignored_section_gets_advice_that_works() {
     let paths = "paths: { /toys: { $ref: 'paths.yaml#/~1toys' } }\n";
     let root = project("sections-ignored", &format!("{HEAD}{paths}{COMPONENTS}"), &FILES);
-    let output = run(&root, "check openapi.yaml", 0);
+    let output = run(&root, "check openapi.yaml", 1);
     let entry = r#""key": { $ref: "schemes.yaml#/key" }"#;
     assert_has(&output, &["undefined security scheme `key`", entry]);
     assert!(!output.contains("bearer"), "{output}");

@@ -189,9 +189,6 @@ fn is_safety_net(filter: &Filter) -> bool {
 /// The warning about a target that selects nothing.
 fn idle_target(query: &Query, target: Node<'_>, root: Node<'_>) -> Diagnostic {
     let help = match query.reference_in_the_way(root) {
-        Some(reference) if reference.starts_with('#') => {
-            format!("overlays do not follow references; target `{reference}` directly")
-        }
         Some(reference) => other_files::help(reference),
         None => "fix the path; to add a property, `update` its parent object".to_owned(),
     };

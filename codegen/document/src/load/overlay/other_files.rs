@@ -1,11 +1,12 @@
-//! The warning for a target that would also match in a file that the root document refers to.
+//! The warning for a target that would also match in a file that the root document refers to, or
+//! in a path item that `paths` refers to.
 
 use std::collections::{BTreeSet, HashSet};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, codes};
 
 use super::parse;
-use super::query::Scope;
+use super::query::{Query, Scope, have_equal_content};
 use crate::load::{Node, Version, Workspace};
 use crate::resolve::{Position, Resolver};
 
@@ -13,9 +14,15 @@ const OWNERS: ErrorFor = ErrorFor::OwnersUnlessAccepted;
 
 /// Warns about each action that only changes some of the values that it describes.
 pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &mut Diagnostics) {
+    let mut paths = workspace.root().get("paths").into_iter().flat_map(Node::members);
+    if !workspace.is_split() && paths.all(|path| path.value.get("$ref").is_none()) {
+        return;
+    }
+
     let actions = overlay.get("actions").into_iter().flat_map(Node::items);
-    for target in actions.filter_map(|action| action.get("target")) {
-        let files = missed_files(target, workspace);
+    for action in actions {
+        let Some(target) = action.get("target") else { continue };
+        let files = missed_places(action, workspace);
         let Some(file) = files.first() else { continue };
 
         let is_idle = |one: &Diagnostic| {
@@ -30,51 +37,79 @@ pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &
 
         let others = match files.len() - 1 {
             0 => String::new(),
+            _ if file.starts_with('#') => " and elsewhere".to_owned(),
             1 => " and 1 other file".to_owned(),
             count => format!(" and {count} other files"),
         };
         let message = format!("`target` would also match in `{file}`{others}");
         found.push(
             Diagnostic::warning(codes::load::OVERLAY_OTHER_FILE, message)
-                .at(target.span(), "the action only applies to the root document")
+                .at(target.span(), "the action doesn't follow references")
                 .help(help(file))
                 .error_for(OWNERS),
         );
     }
 }
 
-pub(super) fn help(file: &str) -> String {
+/// Says how to change what a reference leads to.
+pub(crate) fn help(reference: &str) -> String {
+    if reference.starts_with('#') {
+        return format!("overlays do not follow references; target `{reference}` directly");
+    }
+    let file = reference.trim_end_matches('#');
     format!(
         "overlays cannot modify other files; edit `{file}`, or bundle the document into one file"
     )
 }
 
-/// Returns the files with values that a target only selects if it looks behind references. Their
-/// paths are relative to the root document.
-fn missed_files(target: Node<'_>, workspace: &Workspace) -> Vec<String> {
-    let Some((query, _)) = target.as_str().and_then(|text| parse::query(text).ok()) else {
-        return Vec::new();
-    };
+/// Returns the places with values that an action only selects if it looks behind references: the
+/// paths of files relative to the root document, and references to its own path items.
+fn missed_places(action: Node<'_>, workspace: &Workspace) -> Vec<String> {
+    let Some(query) = target_query(action) else { return Vec::new() };
     let root = workspace.root();
     let resolver = Resolver::new(workspace, Version::V3_0);
-    let in_other_file = |node| {
+    let paths = root.get("paths");
+    let behind = |node| {
         let chain = resolver.follow(node, Position::Object, &mut Diagnostics::default())?;
         let is_elsewhere = chain.direct_target().source() != root.source();
-        (chain.is_reference() && is_elsewhere).then_some(chain.node)
+        (chain.is_reference() && (is_elsewhere || node.parent() == paths)).then_some(chain.node)
     };
+    let path_items: HashSet<Node<'_>> =
+        paths.into_iter().flat_map(Node::members).filter_map(|path| behind(path.value)).collect();
 
     let matched: HashSet<Node<'_>> = query.select(root, Scope::plain(root)).into_iter().collect();
-    let all = query.select(root, Scope { root, target: &in_other_file });
-    let missed = all.into_iter().filter(|node| !matched.contains(node)).filter_map(|node| {
-        // A filter can select a reference in the root for what's behind it.
-        let node = if node.source() == root.source() { in_other_file(node)? } else { node };
-        Some(node.source()).filter(|source| *source != root.source())
-    });
+    let mut missed = query.select(root, Scope { root, target: &behind });
+    missed.retain(|node| !matched.contains(node));
+    let updated = if missed.is_empty() { HashSet::new() } else { updated_alike(action, root) };
 
     let directory = workspace.path(root.source()).and_then(|path| path.parent());
-    let paths: BTreeSet<_> = missed.filter_map(|source| workspace.path(source)).collect();
-    let relative = paths.into_iter().map(|path| {
-        directory.and_then(|directory| path.strip_prefix(directory).ok()).unwrap_or(path)
+    let places = missed.into_iter().filter_map(|node| {
+        // A filter can select a reference in the root for what's behind it.
+        let node = if node.source() == root.source() { behind(node).unwrap_or(node) } else { node };
+        if node.source() == root.source() {
+            let mut outwards = std::iter::successors(Some(node), |inner| inner.parent());
+            let item = outwards.find(|outer| path_items.contains(outer))?;
+            return (!updated.contains(&node)).then(|| format!("#{}", item.pointer()));
+        }
+        let path = workspace.path(node.source())?;
+        let relative = directory.and_then(|directory| path.strip_prefix(directory).ok());
+        Some(relative.unwrap_or(path).display().to_string())
     });
-    relative.map(|path| path.display().to_string()).collect()
+    places.collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+/// Returns the values to which some action of the overlay applies this action's `update`.
+fn updated_alike<'w>(action: Node<'_>, root: Node<'w>) -> HashSet<Node<'w>> {
+    let Some(update) = action.get("update") else { return HashSet::new() };
+    let actions = action.parent().into_iter().flat_map(Node::items);
+    let alike = actions.filter(|other| have_equal_content(other.get("update"), Some(update)));
+    alike
+        .filter_map(target_query)
+        .flat_map(|query| query.select(root, Scope::plain(root)))
+        .collect()
+}
+
+fn target_query(action: Node<'_>) -> Option<Query> {
+    let (query, _) = parse::query(action.get("target")?.as_str()?).ok()?;
+    Some(query)
 }

@@ -178,12 +178,14 @@ fn compared(node: Node<'_>) -> Compared<'_> {
     (node.kind(), Some(node))
 }
 
+pub(super) fn have_equal_content(left: Option<Node<'_>>, right: Option<Node<'_>>) -> bool {
+    order(left.map(compared), right.map(compared)) == Some(Ordering::Equal)
+}
+
 /// Compares two values, either of which can be missing. Arrays and objects are equal if their
 /// content is.
 fn order(left: Option<Compared<'_>>, right: Option<Compared<'_>>) -> Option<Ordering> {
-    let is_equal = |left: Node<'_>, right: Option<Node<'_>>| {
-        order(Some(compared(left)), right.map(compared)) == Some(Ordering::Equal)
-    };
+    let is_equal = |left, right| have_equal_content(Some(left), right);
     let are_equal = match (left, right) {
         (Some((Kind::Number(left), _)), Some((Kind::Number(right), _))) => {
             return left.parse::<f64>().ok()?.partial_cmp(&right.parse().ok()?);

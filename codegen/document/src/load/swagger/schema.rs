@@ -123,9 +123,14 @@ fn convert_nullable<'w>(node: Node<'w>, schema: &mut Object<'w>) {
     let Some(extension) = ["x-nullable", "x-isnullable"].into_iter().find(is_true) else { return };
     schema.rename(extension, "nullable");
     if let Some(reference) = node.get("$ref") {
-        // `nullable` has no effect next to `$ref`. The other keywords there must not gain one.
+        // `nullable` has no effect next to `$ref`. The other keywords there must not gain one,
+        // unless an overlay has added them, since they'd vanish without a diagnostic.
         schema.entries.retain(|entry| {
-            matches!(entry.name, "nullable" | "description") || entry.name.starts_with("x-")
+            let is_added =
+                entry.name != "$ref" && node.get(entry.name).is_some_and(Node::is_from_overlay);
+            is_added
+                || matches!(entry.name, "nullable" | "description")
+                || entry.name.starts_with("x-")
         });
         schema.push(
             "allOf",

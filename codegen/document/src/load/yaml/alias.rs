@@ -2,9 +2,9 @@
 
 use super::{Anchored, Reader};
 use crate::load::builder::Builder;
-use crate::load::document::{NONE, Tag, Text};
+use crate::load::document::{NONE, Raw, Tag, Text};
 use crate::load::findings::{Fault, too_deep};
-use crate::load::{MAX_COPIED, MAX_DEPTH};
+use crate::load::{MAX_BYTES, MAX_COPIED, MAX_DEPTH};
 use counterpart_diagnostic::{Diagnostic, codes};
 use std::collections::HashSet;
 use std::ops::Range;
@@ -14,15 +14,25 @@ impl Reader<'_> {
     pub(super) fn anchored_text(&self, anchor: usize) -> Option<Text> {
         match *self.anchors.get(&anchor)? {
             Anchored::Name(text) => Some(text),
-            Anchored::Node(node) => {
-                let raw = self.builder.raw(node)?;
-                let scalar = !matches!(
-                    raw.tag,
-                    Tag::Array | Tag::Object | Tag::Null | Tag::True | Tag::False
-                );
-                scalar.then(|| Builder::scalar_text(raw))
-            }
+            Anchored::Node(node) => own_text(self.builder.raw(node)?),
         }
+    }
+
+    /// Counts the text that an alias repeats. Copies share it here, but not in later stages.
+    pub(super) fn count_bytes(&mut self, bytes: usize, cause: &Range<usize>) -> Result<(), Fault> {
+        self.builder.repeated_bytes += bytes as u64;
+        if self.builder.repeated_bytes + self.text.len() as u64 <= MAX_BYTES {
+            return Ok(());
+        }
+        Err(self.too_much(&format!("{} MiB", MAX_BYTES >> 20), cause))
+    }
+
+    fn too_much(&self, limit: &str, cause: &Range<usize>) -> Fault {
+        let message = format!("aliases and merge keys expand to more than {limit}");
+        Diagnostic::error(codes::load::ALIAS_EXPANSION, message)
+            .at(self.findings.span(cause.start, cause.end), "limit exceeded here")
+            .help("use `$ref` for values that are needed in many places")
+            .into()
     }
 
     pub(super) fn unknown_alias(&mut self, name: &str, range: Range<usize>) {
@@ -39,6 +49,7 @@ impl Reader<'_> {
             Some(Anchored::Node(node)) => *node,
             Some(Anchored::Name(text)) => {
                 let text = *text;
+                self.count_bytes(text.len(), &range)?;
                 return Ok(self.builder.string(range.start, range.end, text));
             }
             None => return Ok(self.builder.word(Tag::Null, range.start, range.end)),
@@ -93,16 +104,14 @@ impl Reader<'_> {
         let Some(raw) = self.builder.raw(node) else { return Ok(()) };
         self.copied += 1;
         if self.copied > MAX_COPIED {
-            return Err(Diagnostic::error(
-                codes::load::ALIAS_EXPANSION,
-                format!("aliases and merge keys expand to more than {MAX_COPIED} values"),
-            )
-            .at(self.findings.span(cause.start, cause.end), "limit exceeded here")
-            .help("use `$ref` for values that are needed in many places")
-            .into());
+            return Err(self.too_much(&format!("{MAX_COPIED} values"), cause));
         }
-        let place = place.unwrap_or(raw.start as usize..raw.end as usize);
         let container = matches!(raw.tag, Tag::Array | Tag::Object);
+        // The alias itself, which has a `place`, keeps its own name.
+        let name = if place.is_some() { 0 } else { self.builder.key(node).len() };
+        self.count_bytes(name + own_text(raw).map_or(0, Text::len), cause)?;
+
+        let place = place.unwrap_or(raw.start as usize..raw.end as usize);
         if container && self.builder.depth() >= MAX_DEPTH {
             return Err(too_deep(self.findings.span(cause.start, cause.end)));
         }
@@ -158,4 +167,10 @@ impl Reader<'_> {
                 .help("use `<<: *anchor`, or quote `<<` if it's meant as a literal key"),
         );
     }
+}
+
+/// Returns the text of a string or a number.
+fn own_text(raw: Raw) -> Option<Text> {
+    let has_none = matches!(raw.tag, Tag::Array | Tag::Object | Tag::Null | Tag::True | Tag::False);
+    (!has_none).then(|| Builder::scalar_text(raw))
 }

@@ -108,6 +108,7 @@ fn content(sampler: &mut Sampler<'_>, media: &Media) -> Option<(String, String)>
                     content: part.content.clone(),
                     ends_with_done: false,
                     has_quoted_strings: false,
+                    file_length: counterpart_model::FileLength::default(),
                     refuses_other_parts: false,
                     skipped_parts: Vec::new(),
                 };

@@ -1,13 +1,40 @@
-//! Reports content that can be a file, although its type is not one for bytes. Another type would
-//! break programs, so the help has the change that leads to it.
+//! Reads the length of a file, and reports content that can be a file although its type is not one
+//! for bytes. Another type would break programs, so the help has the change that leads to it.
 
 use super::super::conjuncts::Property;
 use super::super::context::Lowering;
-use super::super::overlay;
+use super::super::{overlay, status};
 use super::media::{Medium, is_text};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::{Node, Version};
+use counterpart_model::{Content, FileLength};
 use std::collections::HashSet;
+
+pub(super) const LENGTHS: &[&str] = &["minLength", "maxLength"];
+
+/// Returns the lengths that any alternative of a request's file allows. Other content has none.
+pub(super) fn length<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    content: &Content,
+    schema: Option<Node<'a>>,
+) -> FileLength {
+    let is_upload = medium.direction.request && *content == Content::Bytes;
+    let Some(schema) = schema.filter(|_| is_upload) else { return FileLength::default() };
+
+    let alternatives = lowering.alternatives(schema);
+    let of_alternative = |alternative| {
+        let conjuncts = [schema, alternative].map(|one| lowering.conjuncts(one)).concat();
+        let limits = |keyword| conjuncts.iter().filter_map(move |one| one.get(keyword)?.as_u64());
+        let min = limits("minLength").max().filter(|min| *min > 0);
+        FileLength { min, max: limits("maxLength").min() }
+    };
+    let loosest = |one: FileLength, other: FileLength| FileLength {
+        min: one.min.min(other.min),
+        max: one.max.zip(other.max).map(|(one, other)| one.max(other)),
+    };
+    alternatives.into_iter().map(of_alternative).reduce(loosest).unwrap_or_default()
+}
 
 /// Reports a part or a body that is no file, but has one among its alternatives.
 pub(super) fn report_alternative<'a>(lowering: &mut Lowering<'a>, subject: &str, schema: Node<'a>) {
@@ -40,9 +67,13 @@ pub(super) fn report_alternative<'a>(lowering: &mut Lowering<'a>, subject: &str,
 /// Reports a body with a range of media types that is read as JSON, but may be a file.
 pub(super) fn report_range<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     let Some(schema) = medium.node.get("schema") else { return };
+    // An error's string is a message, not a file.
+    let key = medium.node.parent().and_then(Node::parent).and_then(Node::key);
+    let is_error = key.and_then(status::parse).and_then(status::is_error) == Some(true);
     let subject = format!("the body of `{}`", medium.name);
     let mut restrictions = ["enum", "const", "format", "pattern"].into_iter();
-    if !is_text(lowering, Some(schema))
+    if is_error
+        || !is_text(lowering, Some(schema))
         || restrictions.any(|keyword| lowering.keyword(schema, keyword).is_some())
     {
         report_alternative(lowering, &subject, schema);

@@ -2,12 +2,14 @@
 
 use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family};
-use super::super::parameter::kind::{Why, is_scalar, json_kind, kind, with_words};
+use super::super::parameter::kind::{Why, input_kind, is_scalar, json_kind, kind, with_words};
 use super::super::parameter::style;
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Content, Field, Kind, Media, ParameterStyle, Place, Shape, Type};
+use counterpart_model::{
+    Content, Field, FileLength, Kind, Media, ParameterStyle, Place, Shape, Type,
+};
 
 const ENCODING: &[&str] = &["contentType", "headers", "style", "explode", "allowReserved"];
 const NESTED: &[&str] = &["encoding", "itemEncoding", "prefixEncoding"];
@@ -28,6 +30,7 @@ pub(super) fn content_of_type<'a>(
     ty: Type,
 ) -> Result<Content, Reported> {
     let Some(members) = members(lowering, &ty) else { return Err(fieldless(lowering, medium)) };
+    let kind = if medium.direction.request { input_kind } else { kind };
     let whole = kind(&lowering.schemas, &ty);
     let encoding = encodings(
         lowering,
@@ -143,6 +146,7 @@ fn json_field(lowering: &Lowering<'_>, name: &str, ty: &Type, kind: Option<Kind>
         content: Content::Json(ty.clone()),
         ends_with_done: false,
         has_quoted_strings: false,
+        file_length: FileLength::default(),
         refuses_other_parts: false,
         skipped_parts: Vec::new(),
     };

@@ -10,7 +10,7 @@ use super::super::skipped::Repair;
 use super::{events, files, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::{Member, Node};
-use counterpart_model::{Content, Direction, Media, Text, Type};
+use counterpart_model::{Content, Direction, FileLength, Media, Text, Type};
 
 const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
 
@@ -96,6 +96,7 @@ fn lower_each<'a>(
             } else {
                 Vec::new()
             };
+            let file_length = files::length(lowering, &medium, &content, node.get("schema"));
             let media_type = member.name.to_owned();
             media.push(Media {
                 media_type,
@@ -105,6 +106,7 @@ fn lower_each<'a>(
                 has_quoted_strings,
                 refuses_other_parts,
                 skipped_parts,
+                file_length,
             });
         } else {
             skipped.push((member.name, node));
@@ -212,7 +214,8 @@ fn plain<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, family: Famil
     match family {
         Family::Bytes => {
             if let Some(schema) = schema.filter(|_| !binary) {
-                unenforced(lowering, schema);
+                let enforced = if medium.direction.request { files::LENGTHS } else { &[] };
+                unenforced(lowering, schema, enforced);
             }
             Content::Bytes
         }
@@ -276,7 +279,7 @@ fn text<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Type {
     if kind.is_ok_and(|kind| is_scalar(&kind)) && ty != Type::Json {
         return ty;
     }
-    unenforced(lowering, schema);
+    unenforced(lowering, schema, &[]);
     Type::Text(Text::default())
 }
 
@@ -286,10 +289,10 @@ pub(super) fn is_text<'a>(lowering: &mut Lowering<'a>, schema: Option<Node<'a>>)
 }
 
 /// Reports schemas that have no effect on text and bytes. `type: string` alone is fine.
-fn unenforced<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
+fn unenforced<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>, enforced: &[&str]) {
     let conjuncts = lowering.conjuncts(schema);
     let says = |node: &Node<'a>| {
-        node.members().any(|member| {
+        node.members().filter(|member| !enforced.contains(&member.name)).any(|member| {
             !matches!(
                 member.name,
                 "description" | "title" | "example" | "examples" | "format" | "$ref"
@@ -339,6 +342,7 @@ pub(in super::super) fn of_parameter<'a>(
             content,
             ends_with_done: false,
             has_quoted_strings: false,
+            file_length: FileLength::default(),
             refuses_other_parts: false,
             skipped_parts: Vec::new(),
         },

@@ -10,7 +10,7 @@ use super::media::Medium;
 use super::{files, header, parts};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Content, Name, Part, Presence, Text, Type};
+use counterpart_model::{Content, Direction, Name, Part, Presence, Text, Type};
 
 pub(super) fn content<'a>(
     lowering: &mut Lowering<'a>,
@@ -42,6 +42,8 @@ pub(super) fn content<'a>(
     let mut parts = Vec::new();
     for (property, field) in properties.iter().zip(fields(names.iter().copied())) {
         if is_skipped(lowering, medium, property) {
+            let body = medium.node.get("schema").filter(|_| medium.direction.request);
+            lowering.skipped.read_only_parts.extend(body.map(|body| (body, property.name)));
             continue;
         }
         let encoding =
@@ -100,6 +102,8 @@ pub(super) fn refuses_other_parts<'a>(
     !declares_more && any(OTHER_PROPERTIES, |value| value.as_bool() == Some(false))
 }
 
+const RESPONSE: Direction = Direction { request: false, response: true };
+
 const OTHER_PROPERTIES: &[&str] = &["additionalProperties", "unevaluatedProperties"];
 
 /// Reports keywords that apply to the object as a whole, and cannot be validated for single parts.
@@ -132,11 +136,11 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     if !is_closed {
         found.extend(with(OTHER_PROPERTIES).into_iter().filter(restricts));
     }
-    report_unenforced(lowering, found);
+    report_unenforced(lowering, medium, found);
 }
 
 /// Reports keywords that apply to the items of a list together, other than its length.
-fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
+fn across_items<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, schema: Node<'a>) {
     let mut schemas = lowering.alternatives(schema);
     if schemas != [schema] {
         schemas.push(schema);
@@ -148,7 +152,7 @@ fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
             ["contains", "prefixItems"].into_iter().filter_map(|keyword| conjunct.get(keyword)),
         );
     }
-    report_unenforced(lowering, found);
+    report_unenforced(lowering, medium, found);
 }
 
 /// The fewest and the most parts that any alternative of a list allows. A list without items has
@@ -168,7 +172,11 @@ fn item_limits<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> (Option<u64
     ((fewest > 1).then_some(fewest), (most < u64::MAX).then_some(most))
 }
 
-fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
+fn report_unenforced<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    keywords: Vec<Node<'a>>,
+) {
     /// A tolerant client ignores these in every other body too.
     const LIMITS: &[&str] = &["uniqueItems", "contains", "minProperties", "maxProperties"];
 
@@ -185,9 +193,12 @@ fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
         if is_for_other_parts && node.is_object() {
             let help =
                 "no fields are generated for these parts; list the ones you need in `properties`";
-            lowering.report_loss(LossKind::Field, node, diagnostic.help(help));
+            // No handler gets these parts, so they need no check.
+            lowering.report_loss(LossKind::Field, node, diagnostic.help(help).harmless());
+        } else if medium.direction.request {
+            lowering.diagnostics.push(diagnostic.help("check it in the handler, or remove it"));
         } else {
-            lowering.diagnostics.push(diagnostic);
+            lowering.diagnostics.push(diagnostic.harmless());
         }
     }
 }
@@ -202,7 +213,7 @@ fn part<'a>(
     let docs = lowering.schema_docs(property.schema);
     let items = repeated(lowering, property.schema);
     let (min_items, max_items) = if items.is_some() {
-        across_items(lowering, property.schema);
+        across_items(lowering, medium, property.schema);
         item_limits(lowering, property.schema)
     } else {
         (None, None)
@@ -239,6 +250,7 @@ fn part<'a>(
         Content::Json(ty) => Some(json_kind(&lowering.schemas, ty)),
         _ => None,
     };
+    let file_length = files::length(lowering, medium, &content, Some(schema));
     Ok(Part {
         name: Name::new(
             crate::lower::wire_name::of_field(lowering, property.name, medium.node.place()),
@@ -251,6 +263,8 @@ fn part<'a>(
         repeated: items.is_some(),
         min_items,
         max_items,
+        file_length,
+        is_write_only: lowering.schemas.is_for_other_direction(property.schema, RESPONSE),
         presence,
         headers,
     })

@@ -4,11 +4,11 @@
 //! next.
 
 use super::super::context::Lowering;
-use super::super::{overlay, path, skipped, status};
+use super::super::{overlay, path, security, skipped, status};
 use super::Site;
 use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{ApiKeyPlace, Method, Response, SchemeKind, Security, Status};
+use counterpart_model::{Alternative, ApiKeyPlace, Method, Response, SchemeKind, Security, Status};
 
 /// The number of hexadecimal digits in an MD5 hash.
 const SHORTEST_HASH: usize = 32;
@@ -87,11 +87,11 @@ pub(super) fn check_authorization(
     if is_required && is_unstated && !lowering.options.has_no_server && site.webhook.is_none() {
         let message = "a required `Authorization` parameter doesn't authenticate callers";
         cause = Diagnostic::warning(codes::operation::PARAMETER_RESERVED, message)
-            .at(parameter.place(), "OpenAPI ignores this parameter")
+            .at(parameter.place(), "the server ignores this parameter")
             .at(site.operation.place(), "this operation has no `security`")
-            .help(
-                "declare a security scheme and require it in `security`, or write `security: []` \
-                 if the handler checks the header itself",
+            .help_with_actions(
+                "declare a security scheme for the header, and require it in `security`",
+                &require_authorization(lowering, site),
             )
             .error_for(ErrorFor::Servers);
     }
@@ -110,8 +110,62 @@ pub(super) fn check_authorization(
     }
 }
 
-pub(super) fn operation_name(site: &Site<'_>) -> String {
+/// Reports a server's token endpoint if the requirements that it inherits all need a token.
+pub(super) fn check_token_endpoint(
+    lowering: &mut Lowering<'_>,
+    site: &Site<'_>,
+    security: &Security,
+) {
+    let is_inherited = site.operation.get("security").is_none();
+    if lowering.options.has_no_server || site.method != Method::Post || !is_inherited {
+        return;
+    }
+
+    let is_own_url = |url: &String| {
+        let mut servers = lowering.root.get("servers").into_iter().flat_map(Node::items);
+        url.strip_suffix(site.path.trim_start_matches('/')).is_some_and(|base| {
+            let base = base.trim_end_matches('/');
+            let is_base = |server: &str| server.trim_end_matches('/') == base;
+            base.is_empty()
+                || servers.any(|one| one.get("url").and_then(Node::as_str).is_some_and(is_base))
+        })
+    };
+    let schemes = &lowering.schemes.all;
+    let mut urls =
+        schemes.iter().flat_map(|one| one.flows.token_url.iter().chain(&one.flows.refresh_url));
+    let needs_token = |alternative: &Alternative| {
+        let mut required =
+            alternative.schemes.iter().filter_map(|(id, _)| schemes.get(id.0 as usize));
+        required.any(|scheme| scheme.kind == SchemeKind::Bearer)
+    };
+    let alternatives = &security.alternatives;
+    if alternatives.is_empty() || !alternatives.iter().all(needs_token) || !urls.any(is_own_url) {
+        return;
+    }
+
+    let message = format!("the token endpoint `{}` requires a token itself", site.path);
+    let actions =
+        overlay::update(lowering.resolver.workspace(), site.operation, "{ security: [] }");
+    let warning = Diagnostic::warning(codes::operation::GUARDED_TOKEN_ENDPOINT, message)
+        .at(site.operation.place(), "inherits `security`, so every login gets 401")
+        .help_with_actions("make it public, and check the credentials in its handler", &actions);
+    lowering.diagnostics.push_loss(LossKind::Success, operation_name(site), warning);
+}
+
+pub(in super::super) fn operation_name(site: &Site<'_>) -> String {
     skipped::operation_name(site.operation, site.method.as_str(), site.path)
+}
+
+/// Returns the actions that protect an operation with a new scheme for the `Authorization` header.
+fn require_authorization(lowering: &Lowering<'_>, site: &Site<'_>) -> Vec<String> {
+    const NAME: &str = "authorizationHeader";
+
+    let update = format!("{{ security: [{{ {NAME}: [] }}] }}");
+    let mut actions = overlay::update(lowering.resolver.workspace(), site.operation, &update);
+    if !actions.is_empty() {
+        actions.insert(0, security::define_scheme(lowering, NAME, security::AUTHORIZATION_KEY));
+    }
+    actions
 }
 
 fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {

@@ -15,7 +15,7 @@
 //   `redirect.rs` replaces the file that a redirect declares with a `Location` header.
 // - `mistakes.rs` warns about a path like `/users/:id`, a hash as `operationId`, a missing success
 //   response, and a `GET` without response content. It also reports an `Authorization` parameter
-//   that no security scheme replaces.
+//   that no security scheme replaces, and a token endpoint that requires a token.
 
 mod alike;
 mod mistakes;
@@ -26,6 +26,7 @@ pub(super) mod response;
 pub(super) mod site;
 mod webhook;
 
+pub(super) use mistakes::operation_name;
 pub(super) use naming::unknown_preferred_path;
 pub(super) use site::{Site, sites};
 pub(super) use webhook::webhooks;
@@ -79,7 +80,7 @@ pub(super) fn lower<'a>(
     let draft = draft(lowering, site);
     if draft.is_err() {
         let causes = std::mem::take(&mut lowering.skipped.causes);
-        lowering.skipped.add(LossKind::Operation, mistakes::operation_name(site), causes);
+        lowering.skipped.add(LossKind::Operation, operation_name(site), causes);
     }
     draft
 }
@@ -100,6 +101,9 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     mistakes::check_path(lowering, site);
     mistakes::check_operation_id(lowering, site);
     mistakes::check_authorization(lowering, site, security.as_ref().ok());
+    if let Ok(security) = &security {
+        mistakes::check_token_endpoint(lowering, site, security);
+    }
     if let Ok(answers) = &answers {
         mistakes::check_responses(lowering, site, &answers.responses);
     }

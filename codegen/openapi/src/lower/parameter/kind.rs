@@ -31,6 +31,8 @@ struct Left {
     size: usize,
     /// Set for [`json_kind`].
     nesting: Option<Nesting>,
+    /// Set for [`input_kind`].
+    ignores_null: bool,
 }
 
 /// The values that enclose the current one.
@@ -48,6 +50,12 @@ struct Nesting {
 /// and objects are combined, and validation decides between them as it does for JSON.
 pub(in super::super) fn kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, Why> {
     of(schemas, ty, &mut Left::new())
+}
+
+/// The kind of a form's field in a request. A browser can't submit `null`, so a nullable number or
+/// boolean is read like any other, and an empty input is absent.
+pub(in super::super) fn input_kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, Why> {
+    of(schemas, ty, &mut Left { ignores_null: true, ..Left::new() })
 }
 
 /// The kind of a value that is described as JSON, for callers that send it with brackets.
@@ -138,7 +146,7 @@ pub(in super::super) fn is_scalar(kind: &Kind) -> bool {
 
 impl Left {
     fn new() -> Self {
-        Self { depth: DEPTH, size: SIZE, nesting: None }
+        Self { depth: DEPTH, size: SIZE, nesting: None, ignores_null: false }
     }
 
     fn within<T>(&mut self, go: impl FnOnce(&mut Self) -> Result<T, Why>) -> Result<T, Why> {
@@ -200,7 +208,7 @@ fn of_type(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Wh
         }
         Type::Named(id) | Type::Boxed(id) => of_shape(schemas, &schemas.get(*id).shape, left)?,
         Type::Nullable(inner) => match of(schemas, inner, left)? {
-            Kind::Bare | Kind::Whole => Kind::Guess,
+            Kind::Bare | Kind::Whole if !left.ignores_null => Kind::Guess,
             other => other,
         },
     })

@@ -19,7 +19,7 @@ impl<'a> SchemaReader<'a> {
             let advice = "remove `discriminator`, require each variant's own value, and exclude \
                           those values from the default variant with `not`";
             let actions = actions(&resolver, union, keyword).unwrap_or_default();
-            let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message);
+            let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message).harmless();
             (diagnostic.help_with_actions(advice, &actions), "ignored")
         });
     }

@@ -1,15 +1,15 @@
 //! Messages about schemas.
 
-use super::SchemaReader;
 use super::reading::facts::Facts;
 use super::reading::keywords::Keyword;
 use super::reading::type_set::TypeSet;
 use super::reading::values::quoted;
+use super::{SchemaReader, slips};
 use crate::lower::overlay;
 use crate::lower::pattern::Failure;
 use counterpart_diagnostic::codes::lint;
 use counterpart_diagnostic::{
-    Diagnostic, ErrorFor, LossKind, codes::lower as codes, is_spelling_of, nearest_name,
+    Diagnostic, ErrorFor, LossKind, codes::lower as codes, is_spelling_of,
 };
 use counterpart_document::load::{Node, Version};
 use counterpart_model::Literal;
@@ -93,13 +93,19 @@ impl<'a> SchemaReader<'a> {
             (Some(limit), None) if value.as_bool() == Some(true) => {
                 format!("move the value of `{limit}` here, and remove `{limit}`")
             }
+            _ if keyword == Keyword::Required && value.as_bool() == Some(true) => {
+                "list the property's name in its object's `required` instead".to_owned()
+            }
             _ => format!("use {wanted}, or remove `{name}`"),
         };
-        let diagnostic = Diagnostic::unsupported(codes::MISTYPED_KEYWORD, message).help(help);
+        let diagnostic = Diagnostic::unsupported(codes::MISTYPED_KEYWORD, message);
         let diagnostic = if ONE_WAY.contains(&keyword) {
-            diagnostic.at(value.place(), "not enforced").error_for(ErrorFor::Servers)
+            diagnostic.at(value.place(), "not enforced").help(help).error_for(ErrorFor::Servers)
+        } else if slips::is_restriction(keyword, value) {
+            let actions = slips::retyped(self.resolver.workspace(), keyword, value);
+            diagnostic.at(value.place(), "ignored").help_with_actions(&help, &actions)
         } else {
-            diagnostic.at(value.place(), "ignored")
+            diagnostic.at(value.place(), "ignored").help(help).harmless()
         };
         self.report.push_once(value, diagnostic);
     }
@@ -145,33 +151,37 @@ impl<'a> SchemaReader<'a> {
         if name.starts_with("x-") {
             return;
         }
-        let version = self.version;
+        let of = match self.version {
+            Version::V3_0 => "OpenAPI 3.0",
+            Version::V3_1 => "OpenAPI 3.1",
+        };
         let one_way = intended_one_way(name, value);
-        let subject = if one_way.is_some() { &format!("{name}: true") } else { name };
-        self.report.push_grouped(value, subject, codes::UNKNOWN_KEYWORD, || {
-            let of = match version {
-                Version::V3_0 => "OpenAPI 3.0",
-                Version::V3_1 => "OpenAPI 3.1",
-            };
-            let diagnostic = Diagnostic::unsupported(
-                codes::UNKNOWN_KEYWORD,
-                format!("`{name}` is not a keyword in {of}"),
-            );
-            let nearest = || nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name()));
-            let help = match one_way.map(Keyword::name).or_else(nearest) {
-                _ if Keyword::named(name).is_some() => {
-                    "use OpenAPI 3.1, or remove the keyword".to_owned()
-                }
-                Some(meant) => {
-                    format!("did you mean `{meant}`? If not, remove it, or rename it to `x-{name}`")
-                }
-                None => format!("remove it, or rename it to `x-{name}` if another tool needs it"),
-            };
-            let diagnostic = diagnostic.help(help).unless_invisible(name);
-            match one_way {
-                Some(_) => (diagnostic.error_for(ErrorFor::Servers), "not enforced"),
-                None => (diagnostic, "ignored"),
+        let meant = one_way.or_else(|| slips::intended_keyword(name));
+        let help = match meant.map(Keyword::name) {
+            Some("const") if name == "const" => {
+                "use an `enum` with one value, or OpenAPI 3.1".into()
             }
+            Some(meant) if meant == name => "use OpenAPI 3.1, or remove the keyword".to_owned(),
+            Some(meant) => {
+                format!("did you mean `{meant}`? If not, remove it, or rename it to `x-{name}`")
+            }
+            None => format!("remove it, or rename it to `x-{name}` if another tool needs it"),
+        };
+        let message = format!("`{name}` is not a keyword in {of}");
+        let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message);
+
+        // These aren't grouped, since each has its own actions.
+        if let Some(meant) = meant.filter(|meant| slips::is_restriction(*meant, value)) {
+            let actions = slips::respelled(self.resolver, meant, value);
+            let diagnostic = diagnostic.help_with_actions(&help, &actions).unless_invisible(name);
+            return self.report.push_once(value, diagnostic.at(value.place(), "ignored"));
+        }
+
+        let diagnostic = diagnostic.help(help).unless_invisible(name);
+        let subject = if one_way.is_some() { &format!("{name}: true") } else { name };
+        self.report.push_grouped(value, subject, codes::UNKNOWN_KEYWORD, || match one_way {
+            Some(_) => (diagnostic.error_for(ErrorFor::Servers), "not enforced"),
+            None => (diagnostic.harmless(), "ignored"),
         });
     }
 
@@ -198,13 +208,12 @@ impl<'a> SchemaReader<'a> {
             "any" => "remove `type` to accept any value",
             _ => "use one of `string`, `number`, `integer`, `boolean`, `array`, `object`",
         };
-        self.report.push_once(
-            name,
-            Diagnostic::unsupported(codes::UNKNOWN_TYPE, message)
-                .at(name.place(), "not a valid type in this OpenAPI version")
-                .help(help)
-                .unless_invisible(text.unwrap_or_default()),
-        );
+        let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_TYPE, message)
+            .at(name.place(), "not a valid type in this OpenAPI version")
+            .help_with_actions(help, &slips::valid_type(self.resolver.workspace(), name))
+            .unless_invisible(text.unwrap_or_default());
+        let is_lost = slips::is_lost_type(name);
+        self.report.push_once(name, if is_lost { diagnostic } else { diagnostic.harmless() });
     }
 
     pub(super) fn report_nullable(&mut self, value: Node<'a>) {
@@ -300,7 +309,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_pattern(&mut self, node: Node<'a>, ecma: &str, failure: &Failure) {
-        let diagnostic = failure.diagnostic(ecma).error_for(ErrorFor::ServersUnlessAccepted);
+        let diagnostic = failure.diagnostic(ecma);
         if self.is_tolerant_client {
             return self.report.note_unenforced(node, diagnostic.code);
         }
@@ -323,7 +332,7 @@ impl<'a> SchemaReader<'a> {
         self.report.push_grouped(place, message, codes::BOUND, || {
             let help = "move schemas to `components` and refer to them with `$ref`";
             let diagnostic = Diagnostic::unsupported(codes::BOUND, message).help(help);
-            (diagnostic.error_for(ErrorFor::ServersUnlessAccepted), "limit exceeded here")
+            (diagnostic, "limit exceeded here")
         });
     }
 
@@ -383,7 +392,7 @@ impl<'a> SchemaReader<'a> {
 }
 
 /// The keyword that this one makes exclusive in OpenAPI 3.0.
-fn limit_of(keyword: Keyword) -> Option<&'static str> {
+pub(super) fn limit_of(keyword: Keyword) -> Option<&'static str> {
     match keyword {
         Keyword::ExclusiveMinimum => Some("minimum"),
         Keyword::ExclusiveMaximum => Some("maximum"),

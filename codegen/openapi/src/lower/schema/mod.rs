@@ -22,6 +22,7 @@
 //! - [`messages`] has the general diagnostics, such as an unknown keyword, type or format. The
 //!   others are in the file that detects the problem. [`report`] deduplicates and groups them,
 //!   and [`request_parts`] tells it which ones concern a server.
+//! - [`slips`] tells whether a malformed keyword was meant as a restriction, and how to write it.
 //! - [`default_mapping`] reports a discriminator's `defaultMapping` as unsupported.
 //! - [`budget`] limits the number of inline schemas and properties that `allOf` and unions produce.
 //! - `print.rs` prints types for the snapshots in `tests/`.
@@ -69,6 +70,7 @@ mod reading;
 mod report;
 mod request_parts;
 mod shapes;
+mod slips;
 #[cfg(test)]
 mod tests;
 mod unheld;

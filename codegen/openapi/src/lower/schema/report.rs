@@ -30,6 +30,8 @@ struct Group {
 #[derive(Default)]
 pub(super) struct Report {
     single: Diagnostics,
+    /// The single diagnostics that only stop a server if a request reaches their value.
+    restrictions: Vec<(Identity, Diagnostic)>,
     reported: HashSet<(&'static str, Identity)>,
     groups: Vec<Group>,
     index: HashMap<(&'static str, String), usize>,
@@ -47,7 +49,12 @@ impl Report {
 
     /// Adds a diagnostic, unless there is already one with its code for this node.
     pub(super) fn push_once(&mut self, node: Node<'_>, diagnostic: Diagnostic) {
-        if self.reported.insert((diagnostic.code.id, node.identity())) {
+        if !self.reported.insert((diagnostic.code.id, node.identity())) {
+            return;
+        }
+        if diagnostic.error_for == Some(ErrorFor::ServersUnlessAccepted) {
+            self.restrictions.push((node.identity(), diagnostic));
+        } else {
             self.single.push(diagnostic);
         }
     }
@@ -78,7 +85,7 @@ impl Report {
         self.groups.push(Group { diagnostic, places: vec![node.identity()] });
     }
 
-    /// Records a keyword without reporting it, for a client that would not enforce it anyway.
+    /// Records a keyword that isn't enforced, without reporting it.
     pub(super) fn note_unenforced(&mut self, node: Node<'_>, code: &'static Code) {
         self.reported.insert((code.id, node.identity()));
     }
@@ -100,7 +107,10 @@ impl Report {
         let request_parts = LazyCell::new(request_parts);
         diagnostics.extend(self.single);
         diagnostics.count_losses(self.untyped.len(), self.unchecked.len());
-        for Group { mut diagnostic, places } in self.groups {
+        let restrictions = self.restrictions.into_iter();
+        let alone =
+            restrictions.map(|(place, diagnostic)| Group { diagnostic, places: vec![place] });
+        for Group { mut diagnostic, places } in alone.chain(self.groups) {
             // Only a restriction of requests protects a server.
             diagnostic.error_for.take_if(|affected| {
                 *affected == ErrorFor::ServersUnlessAccepted

@@ -1,59 +1,76 @@
-//! Finds scopes that an overlay adds in vain, or cancels. An `update` appends to `security`, and a
-//! caller only has to meet one of its requirements.
+//! Finds scopes and schemes that an overlay adds in vain, or cancels. An `update` appends to
+//! `security`, and a caller only has to meet one of its requirements.
 
 use counterpart_diagnostic::{Diagnostic, ErrorFor, codes};
 use counterpart_document::load::Node;
-use counterpart_model::Alternative;
+use counterpart_model::{Alternative, Scheme};
 
 use crate::lower::context::Lowering;
 
 /// Reports each requirement that's weaker than another, unless the document has both.
 /// `alternatives` has an entry for each item of `list`.
-pub(super) fn check(lowering: &mut Lowering<'_>, list: Node<'_>, alternatives: &[Alternative]) {
-    let entries = || list.items().zip(alternatives);
+pub(super) fn check(
+    lowering: &mut Lowering<'_>,
+    list: Node<'_>,
+    alternatives: &[Option<Alternative>],
+) {
+    let entries =
+        || list.items().zip(alternatives).filter_map(|(node, one)| Some((node, one.as_ref()?)));
     for (weak_node, weak) in entries() {
+        // `[{}, { token: [] }]` is how an overlay says that credentials are optional.
+        let is_deliberate = weak.schemes.is_empty() && weak_node.is_from_overlay();
         let found = entries()
-            .filter(|(node, _)| is_from_overlay(*node) || is_from_overlay(weak_node))
-            .find_map(|(node, strong)| Some((node, extra_scope(strong, weak)?)));
-        let Some((strong_node, scope)) = found else { continue };
+            .filter(|(node, _)| node.is_from_overlay() || weak_node.is_from_overlay())
+            .filter(|(node, _)| !(is_deliberate && node.is_from_overlay()))
+            .find_map(|(node, strong)| Some((node, extra(strong, weak, &lowering.schemes.all)?)));
+        let Some((strong_node, extra)) = found else { continue };
 
-        let diagnostic = if is_from_overlay(strong_node) {
-            let message =
-                format!("the `{scope}` scope that an overlay adds to `security` has no effect");
-            Diagnostic::warning(codes::load::OVERLAY, message)
-                .at(weak_node.span(), "also admits callers without that scope")
+        let (name, noun, warning): (_, _, fn(String) -> Diagnostic) = match extra {
+            Extra::Scope(name) => (name, "scope", |message| {
+                Diagnostic::warning(codes::load::OVERLAY, message).error_for(ErrorFor::Servers)
+            }),
+            Extra::Scheme(name) => (name, "scheme", |message| {
+                Diagnostic::warning(codes::operation::INEFFECTIVE_SECURITY, message)
+            }),
+        };
+        let diagnostic = if strong_node.is_from_overlay() {
+            warning(format!("the `{name}` {noun} that an overlay adds to `security` has no effect"))
+                .at(weak_node.span(), format!("also admits callers without that {noun}"))
         } else {
-            let message = format!("an overlay admits callers without the `{scope}` scope");
-            Diagnostic::warning(codes::load::OVERLAY, message)
+            warning(format!("an overlay admits callers without the `{name}` {noun}"))
                 .at(strong_node.span(), "this requirement has no effect")
         };
         let help = "`update` appends to `security`, so `remove` the list in an earlier action, or \
                     leave it out of the target, and only add requirements that are enough by \
                     themselves";
-        lowering.diagnostics.push(diagnostic.help(help).error_for(ErrorFor::Servers));
+        lowering.diagnostics.push(diagnostic.help(help));
     }
 }
 
-/// A value that an overlay has added has no text in the document.
-fn is_from_overlay(node: Node<'_>) -> bool {
-    let span = node.span();
-    span.start == span.end
+/// The name of something that only one of two requirements asks for.
+enum Extra<'s> {
+    Scope(&'s str),
+    Scheme(&'s str),
 }
 
-/// Returns a scope that only `strong` requires, if it has the same schemes as `weak` and all of its
-/// scopes.
-fn extra_scope<'s>(strong: &'s Alternative, weak: &Alternative) -> Option<&'s String> {
-    if strong.schemes.len() != weak.schemes.len() {
-        return None;
-    }
-
-    let mut extra = None;
-    for (scheme, scopes) in &strong.schemes {
-        let (_, fewer) = weak.schemes.iter().find(|(other, _)| other == scheme)?;
+/// Returns something that only `strong` requires, if it also requires all that `weak` does.
+fn extra<'s>(
+    strong: &'s Alternative,
+    weak: &Alternative,
+    schemes: &'s [Scheme],
+) -> Option<Extra<'s>> {
+    let mut scope = None;
+    for (scheme, fewer) in &weak.schemes {
+        let (_, scopes) = strong.schemes.iter().find(|(other, _)| other == scheme)?;
         if !fewer.iter().all(|scope| scopes.contains(scope)) {
             return None;
         }
-        extra = extra.or_else(|| scopes.iter().find(|scope| !fewer.contains(scope)));
+        scope = scope.or_else(|| scopes.iter().find(|scope| !fewer.contains(scope)));
     }
-    extra
+
+    let mut ids = strong.schemes.iter().map(|(id, _)| id);
+    match ids.find(|id| weak.schemes.iter().all(|(other, _)| other != *id)) {
+        Some(id) => Some(Extra::Scheme(&schemes.get(id.0 as usize)?.name.wire)),
+        None => Some(Extra::Scope(scope?)),
+    }
 }

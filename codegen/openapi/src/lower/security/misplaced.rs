@@ -1,41 +1,45 @@
 //! Finds security requirements under a misspelled or misplaced key. Nothing enforces them, so they
 //! would leave an operation public.
 //!
-//! They're recognized by their value, which also catches `auth:`, and `security` in a path item.
+//! A `security` key is recognized by its place. Any other key is recognized by its value, which
+//! also catches `auth:`.
 
 use std::collections::HashSet;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, codes};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, ErrorFor, codes};
 use counterpart_document::load::Node;
 use counterpart_document::load::place::{Kind, Place};
 use counterpart_document::resolve::Position;
 
 use crate::lower::context::Lowering;
+use crate::lower::operation::Site;
+use crate::lower::schema::literal;
 
-/// Reports each such key, in place of a general diagnostic about an unknown key.
-pub(in crate::lower) fn check(lowering: &mut Lowering<'_>) {
-    let Some(schemes) = lowering.root.at("/components/securitySchemes") else { return };
-    for key in find(lowering, schemes) {
-        let name = key.key().unwrap_or_default();
-        let message = if name == "security" {
-            "`security` only applies at the top level or in an operation".to_owned()
-        } else {
-            format!("security requirements under the unknown key `{name}`")
-        };
-        let general = [codes::operation::UNKNOWN_MEMBER, codes::operation::STATUS];
-        lowering.diagnostics.retain(|found| {
-            !general.contains(&found.code) || found.labels.iter().all(|one| one.span != key.place())
-        });
-        lowering.diagnostics.push(
-            Diagnostic::warning(codes::operation::UNKNOWN_MEMBER, message)
-                .at(key.place(), "not enforced")
-                .help("move the requirements to `security`, at the top level or in each operation")
-                .error_for(ErrorFor::Servers),
-        );
+/// Reports each such key, in place of a general diagnostic about an ignored key. `selected` has the
+/// operations that are generated.
+pub(in crate::lower) fn check<'a>(lowering: &mut Lowering<'a>, selected: &[Site<'a>]) {
+    let general = [
+        codes::operation::UNKNOWN_MEMBER,
+        codes::operation::STATUS,
+        codes::resolve::IGNORED_SIBLINGS,
+        codes::load::OVERLAY_REFERENCE,
+    ];
+    let found = find(lowering);
+    let places: HashSet<_> =
+        found.iter().filter_map(|one| Some(one.labels.first()?.span)).collect();
+    lowering.diagnostics.retain(|other| {
+        !general.contains(&other.code)
+            || !matches!(&other.labels[..], [label] if places.contains(&label.span))
+    });
+
+    let borrowed = in_other_documents(lowering, selected);
+    for diagnostic in found.into_iter().chain(borrowed) {
+        lowering.diagnostics.push(diagnostic);
     }
 }
 
-fn find<'a>(lowering: &Lowering<'a>, schemes: Node<'a>) -> Vec<Node<'a>> {
+fn find(lowering: &Lowering<'_>) -> Vec<Diagnostic> {
+    let schemes = lowering.root.at("/components/securitySchemes");
     let mut found = Vec::new();
     let mut seen = HashSet::new();
     let mut waiting = vec![(lowering.root, Place::Root)];
@@ -45,22 +49,96 @@ fn find<'a>(lowering: &Lowering<'a>, schemes: Node<'a>) -> Vec<Node<'a>> {
             continue;
         }
         let target = lowering.silent.follow(node, Position::PathItem, &mut Diagnostics::default());
-        waiting.extend(target.map(|target| (target.direct_target(), place)));
+        waiting.extend(target.iter().map(|target| (target.direct_target(), place)));
         waiting.extend(node.items().map(|item| (item, place.item())));
 
         for member in node.members().filter(|member| !member.name.starts_with("x-")) {
-            match (member.name, place.member(member.name)) {
-                (_, Place::Data) => {}
-                ("security", _) if matches!(place, Place::Root | Place::One(Kind::Operation)) => {}
-                // The items of these lists have keys such as `name`, which a scheme can have too.
-                (name, _)
-                    if !matches!(name, "tags" | "servers" | "parameters")
-                        && has_requirement(member.value, schemes) =>
-                {
-                    found.push(member.value);
+            let (name, value) = (member.name, member.value);
+            match (name, place, place.member(name)) {
+                (_, _, Place::Data) | ("security", Place::Root, _) => {}
+                ("security", Place::One(Kind::Operation), _) => {
+                    let operation = target.as_ref().map(|target| target.node);
+                    found.extend(operation.and_then(|own| next_to_reference(value, own)));
                 }
-                (_, inner) => waiting.push((member.value, inner)),
+                // The items of these lists have keys such as `name`, which a scheme can have too.
+                _ if !matches!(name, "tags" | "servers" | "parameters")
+                    && schemes.is_some_and(|schemes| has_requirement(value, schemes)) =>
+                {
+                    let diagnostic = misplaced(codes::operation::UNKNOWN_MEMBER, value);
+                    found.push(diagnostic.error_for(ErrorFor::Servers));
+                }
+                // In a map, `security` may be the name of an entry, which is never a list.
+                ("security", ..)
+                    if value.is_array() || matches!(place, Place::One(_) | Place::Components) =>
+                {
+                    found.push(misplaced(codes::operation::INEFFECTIVE_SECURITY, value));
+                }
+                (_, _, inner) => waiting.push((value, inner)),
             }
+        }
+    }
+    found
+}
+
+fn misplaced(code: &'static Code, key: Node<'_>) -> Diagnostic {
+    let message = match key.key().unwrap_or_default() {
+        "security" => "`security` only applies at the top level or in an operation".to_owned(),
+        name => format!("security requirements under the unknown key `{name}`"),
+    };
+    Diagnostic::warning(code, message)
+        .at(key.place(), "not enforced")
+        .help("move the requirements to `security`, at the top level or in each operation")
+}
+
+/// Reports a list next to the `$ref` that leads to `operation`, unless that has the same list.
+fn next_to_reference(list: Node<'_>, operation: Node<'_>) -> Option<Diagnostic> {
+    let reference = list.parent()?.get("$ref")?.as_str()?;
+    if operation.get("security").map(literal) == Some(literal(list)) {
+        return None;
+    }
+
+    let origin = if list.is_from_overlay() { " that an overlay adds" } else { "" };
+    let message = format!("the `security`{origin} next to an operation's `$ref` has no effect");
+    let warning = Diagnostic::warning(codes::operation::INEFFECTIVE_SECURITY, message);
+    Some(warning.at(list.place(), "not enforced").help(format!("move it into `{reference}`")))
+}
+
+/// Reports the top-level `security` of each other file whose operations would inherit it there, but
+/// inherit another one from the root document.
+fn in_other_documents<'a>(lowering: &Lowering<'a>, selected: &[Site<'a>]) -> Vec<Diagnostic> {
+    let inherited = lowering.root.get("security");
+    let requirements = |list: Option<Node<'a>>| -> Vec<_> {
+        list.into_iter().flat_map(Node::items).map(literal).collect()
+    };
+
+    let mut found = Vec::new();
+    let mut seen = HashSet::from([lowering.root]);
+    for site in selected.iter().filter(|site| site.operation.get("security").is_none()) {
+        let path = lowering.root.get("paths").and_then(|paths| paths.get(site.path));
+        let chain = path.and_then(|path| {
+            lowering.silent.follow(path, Position::PathItem, &mut Diagnostics::default())
+        });
+        let mut holders = chain.map_or_default(|chain| chain.through);
+        holders.extend(site.path_item.iter().chain([&site.operation]));
+
+        for top in holders.iter().map(|holder| holder.document().root()) {
+            // A file that is a path item has a diagnostic from `find`.
+            let list =
+                top.get("security").filter(|list| list.is_array() && !holders.contains(&top));
+            let Some(list) = list.filter(|_| seen.insert(top)) else { continue };
+            if requirements(Some(list)) == requirements(inherited) {
+                continue;
+            }
+            let message = "the top-level `security` of a referenced document has no effect";
+            found.push(
+                Diagnostic::warning(codes::operation::INEFFECTIVE_SECURITY, message)
+                    .at(list.place(), "not enforced")
+                    .at(site.operation.place(), "only inherits the root document's `security`")
+                    .help(
+                        "copy the list into each of this file's operations, or to the top level \
+                         of the root document, which must also define its schemes",
+                    ),
+            );
         }
     }
     found

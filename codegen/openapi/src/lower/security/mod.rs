@@ -5,10 +5,10 @@ pub(super) mod misplaced;
 
 use super::context::{Lowering, Reported, docs, expectation, origin};
 use super::names::fields;
-use super::operation::Site;
+use super::operation::{Site, operation_name};
 use super::schema::literal;
-use super::{overlay, wire_name};
-use counterpart_diagnostic::{Diagnostic, ErrorFor, Span, codes};
+use super::{Options, overlay, wire_name};
+use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, Severity, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
     Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security,
@@ -195,7 +195,7 @@ pub(super) fn requirements<'a>(
     let mut alternatives = Vec::new();
     let mut failed = false;
     for node in list.into_iter().flat_map(Node::items) {
-        match alternative(lowering, operation, node) {
+        match alternative(lowering, site, node) {
             Ok(alternative) => alternatives.push(alternative),
             Err(Reported) => failed = true,
         }
@@ -210,19 +210,31 @@ pub(super) fn requirements<'a>(
 
     let ignores_credentials =
         alternatives.is_empty() && list.is_some_and(|list| list.is_array() || is_harmless);
-    Ok(Security { alternatives, ignores_credentials })
+    Ok(Security { alternatives: alternatives.into_iter().flatten().collect(), ignores_credentials })
 }
 
 fn is_blank(node: Node<'_>) -> bool {
     node.is_null() || (node.is_object() || node.is_array()) && node.is_empty()
 }
 
+/// Returns true if the crate only sends an operation's requests, so that it authenticates nobody.
+fn is_only_sent(lowering: &Lowering<'_>, site: &Site<'_>) -> bool {
+    let Options { has_no_server, has_no_client, .. } = lowering.options;
+    match site.webhook {
+        None => has_no_server && !has_no_client,
+        Some(_) => has_no_client && !has_no_server,
+    }
+}
+
+/// Returns `None` for a requirement with an undefined scheme, which a sender can still meet with
+/// `with_credential`.
 fn alternative<'a>(
     lowering: &mut Lowering<'a>,
-    operation: Node<'a>,
+    site: &Site<'a>,
     node: Node<'a>,
-) -> Result<Alternative, Reported> {
+) -> Result<Option<Alternative>, Reported> {
     let mut schemes = Vec::new();
+    let mut is_skipped = false;
     let node = lowering.follow(node).ok_or(Reported)?.node;
     if !node.is_object() {
         let label = "operations with this requirement can't be generated";
@@ -234,18 +246,19 @@ fn alternative<'a>(
             let mut unsupported = lowering.schemes.unsupported.iter();
             if let Some((_, place)) = unsupported.find(|(name, _)| name == member.name) {
                 lowering.skipped.causes.push(*place);
+                is_skipped = true;
             } else {
-                report_undefined(lowering, operation, member.value);
+                report_undefined(lowering, site, member.value);
+                is_skipped |= !is_only_sent(lowering, site);
             }
             continue;
         };
         schemes.push((id, required_scopes(lowering, member.value)));
     }
-    if schemes.len() == node.members().count() {
-        Ok(Alternative { schemes })
-    } else {
-        Err(Reported)
+    if is_skipped {
+        return Err(Reported);
     }
+    Ok((schemes.len() == node.len()).then_some(Alternative { schemes }))
 }
 
 /// Returns the scopes that a requirement lists for a scheme, and reports malformed ones.
@@ -260,8 +273,7 @@ fn required_scopes(lowering: &mut Lowering<'_>, list: Node<'_>) -> Vec<String> {
         lowering.diagnostics.push(
             Diagnostic::warning(codes::operation::MALFORMED_SCOPES, message)
                 .at(node.span(), "not a scope that can be enforced")
-                .help(r#"write the scopes as an array of strings, such as `["read", "write"]` or `[]`"#)
-                .error_for(ErrorFor::Servers),
+                .help(r#"write the scopes as an array of strings, such as `["read", "write"]` or `[]`"#),
         );
     }
     list.items().filter_map(Node::as_str).map(str::to_owned).collect()
@@ -287,12 +299,13 @@ fn malformed(lowering: &Lowering<'_>, node: Node<'_>, expected: &str, label: &st
 ///
 /// The repair defines the scheme. Removing the requirement instead would open up any server that
 /// shares the overlay.
-fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Node<'_>) {
+fn report_undefined(lowering: &mut Lowering<'_>, site: &Site<'_>, entry: Node<'_>) {
     let name = entry.key().unwrap_or_default();
     let defined: Vec<String> =
         lowering.schemes.all.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
     let mut advice = "define the missing scheme (the action assumes a bearer token)".to_owned();
-    let mut actions = vec![define_bearer_scheme(lowering, name)];
+    let scheme = if lowering.is_swagger() { AUTHORIZATION_KEY } else { BEARER };
+    let mut actions = vec![define_scheme(lowering, name, scheme)];
     if name.contains("#/") {
         "refer to a scheme in `components.securitySchemes` by its name, not by its URI"
             .clone_into(&mut advice);
@@ -302,12 +315,18 @@ fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Nod
     }
 
     let message = format!("undefined security scheme `{name}`");
-    lowering.report(
-        Diagnostic::skipped(codes::operation::SECURITY_UNKNOWN, message)
-            .at(entry.place(), "not in `components.securitySchemes`")
-            .at(operation.place(), "this operation is skipped")
-            .help_with_actions(&advice, &actions),
-    );
+    let diagnostic = Diagnostic::skipped(codes::operation::SECURITY_UNKNOWN, message)
+        .at(entry.place(), "not in `components.securitySchemes`");
+    if is_only_sent(lowering, site) {
+        let advice = format!("pass the credential to `with_credential`, or {advice}");
+        let warning = Diagnostic { severity: Severity::Warning, ..diagnostic.harmless() };
+        let warning = warning.help_with_actions(&advice, &actions);
+        lowering.diagnostics.push_loss(LossKind::Credential, operation_name(site), warning);
+    } else {
+        let label = "this operation's callers can't be authenticated";
+        let diagnostic = diagnostic.at(site.operation.place(), label);
+        lowering.report(diagnostic.help_with_actions(&advice, &actions));
+    }
 }
 
 /// Returns the overlay actions that replace a requirement's URI, which OpenAPI 3.2 allows, with the
@@ -322,14 +341,17 @@ fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> 
     })
 }
 
-/// Returns the overlay action that defines a scheme for bearer tokens.
-fn define_bearer_scheme(lowering: &Lowering<'_>, name: &str) -> String {
+const BEARER: &str = "{ type: http, scheme: bearer }";
+
+/// A scheme for the whole `Authorization` header, which assumes no token format.
+pub(super) const AUTHORIZATION_KEY: &str = "{ type: apiKey, in: header, name: Authorization }";
+
+/// Returns the overlay action that defines a scheme.
+pub(super) fn define_scheme(lowering: &Lowering<'_>, name: &str, scheme: &str) -> String {
     let key = overlay::yaml_string(name);
     let definition = if lowering.is_swagger() {
-        let scheme = "{ type: apiKey, in: header, name: Authorization }";
         format!("{{ securityDefinitions: {{ {key}: {scheme} }} }}")
     } else {
-        let scheme = "{ type: http, scheme: bearer }";
         format!("{{ components: {{ securitySchemes: {{ {key}: {scheme} }} }} }}")
     };
     overlay::update_at("$", &definition)

@@ -218,6 +218,7 @@ fn media(contract: &Contract, media: &Media) -> String {
                         content: part.content.clone(),
                         ends_with_done: false,
                         has_quoted_strings: false,
+                        file_length: counterpart_model::FileLength::default(),
                         refuses_other_parts: false,
                         skipped_parts: Vec::new(),
                     };

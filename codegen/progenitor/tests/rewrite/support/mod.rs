@@ -146,6 +146,7 @@ pub(crate) fn media(media_type: &str, content: Content) -> Media {
         content,
         ends_with_done: false,
         has_quoted_strings: false,
+        file_length: counterpart_model::FileLength::default(),
         refuses_other_parts: false,
         skipped_parts: Vec::new(),
     }

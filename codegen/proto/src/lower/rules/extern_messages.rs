@@ -48,7 +48,7 @@ fn inner_messages(message: &Message, rules: &Rules) -> Vec<String> {
     nested_fields(message, rules).into_iter().map(|(_, inner)| inner.to_owned()).collect()
 }
 
-/// A wrong rule in the proto of another crate is not the user's to fix, so it is no error.
+/// A wrong rule in the proto of another crate is not the user's to fix, so it only counts as unenforced.
 fn read_if_valid(
     reader: &RuleReader<'_>,
     message: &Message,
@@ -56,6 +56,7 @@ fn read_if_valid(
 ) -> MessageRules {
     let mut trial = Findings::default();
     let rules = reader.read(message, &mut trial);
+    findings.is_in_request = trial.is_in_request;
     if trial.has_errors() {
         findings.gap(Gap::InvalidExtern, message.origin.span);
         return MessageRules::default();

@@ -31,10 +31,19 @@ pub(super) enum Gap {
     FirstMessage,
 }
 
+/// A place with a rule that isn't enforced. Those that let invalid requests in sort first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Use {
+    is_harmless: bool,
+    span: Span,
+}
+
 #[derive(Default)]
 pub(super) struct Findings {
     errors: Diagnostics,
-    gaps: BTreeMap<Gap, Vec<Span>>,
+    gaps: BTreeMap<Gap, Vec<Use>>,
+    /// Whether a request can contain the message that's being read.
+    pub(super) is_in_request: bool,
     expressions: BTreeMap<String, Vec<String>>,
 }
 
@@ -55,14 +64,14 @@ impl Findings {
     }
 
     pub(super) fn gap(&mut self, gap: Gap, span: Span) {
-        self.gaps.entry(gap).or_default().push(span);
+        self.gaps.entry(gap).or_default().push(Use { is_harmless: !self.is_in_request, span });
     }
 
     /// Adds the findings of a separate reading.
     pub(super) fn append(&mut self, other: Self) {
         self.errors.extend(other.errors);
-        for (gap, spans) in other.gaps {
-            self.gaps.entry(gap).or_default().extend(spans);
+        for (gap, uses) in other.gaps {
+            self.gaps.entry(gap).or_default().extend(uses);
         }
         for (owner, expressions) in other.expressions {
             self.expressions.entry(owner).or_default().extend(expressions);
@@ -86,25 +95,28 @@ impl Findings {
 
     /// Records options of protoc-gen-validate on a field or `oneof`.
     pub(super) fn legacy(&mut self, options: &DynamicMessage, span: Span) {
-        if options
-            .extensions()
-            .any(|(option, _)| matches!(option.full_name(), "validate.rules" | "validate.required"))
-        {
-            self.gap(Gap::Legacy, span);
+        let has = |names: [&str; 2]| {
+            options.extensions().any(|(option, _)| names.contains(&option.full_name()))
+        };
+        if has(["validate.rules", "validate.required"]) {
+            let is_migrated = has(["buf.validate.field", "buf.validate.oneof"]);
+            let is_harmless = is_migrated || !self.is_in_request;
+            self.gaps.entry(Gap::Legacy).or_default().push(Use { is_harmless, span });
         }
     }
 
     /// Reports everything, and returns the CEL expressions.
     pub(super) fn report(self, diagnostics: &mut Diagnostics) -> BTreeMap<String, Vec<String>> {
         diagnostics.extend(self.errors);
-        for (gap, spans) in self.gaps {
-            let Some(first) = spans.iter().min() else { continue };
-            let label = if spans.len() == 1 {
+        for (gap, uses) in self.gaps {
+            let Some(first) = uses.iter().min() else { continue };
+            let label = if uses.len() == 1 {
                 "used here".to_owned()
             } else {
-                format!("the first of {} uses", spans.len())
+                format!("the first of {} uses", uses.len())
             };
-            diagnostics.push(gap.diagnostic().at(*first, label));
+            let diagnostic = gap.diagnostic().at(first.span, label);
+            diagnostics.push(if first.is_harmless { diagnostic.harmless() } else { diagnostic });
         }
         self.expressions
     }

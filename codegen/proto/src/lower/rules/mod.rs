@@ -18,7 +18,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::rpc::{
     ExclusiveFields, FieldRules, Message, MessageRules, Requirement, Rules,
 };
-use prost_reflect::{DynamicMessage, MessageDescriptor, Value};
+use prost_reflect::{DynamicMessage, MessageDescriptor, ServiceDescriptor, Value};
 
 use self::behavior::Behavior;
 pub(crate) use self::behavior::{is_input_only, is_output_only};
@@ -43,6 +43,7 @@ pub(super) fn lower(
     let reader = RuleReader {
         lowering,
         streamed: streamed.map(|method| method.input().full_name().to_owned()).collect(),
+        requested: messages_in_requests(entries),
     };
 
     let mut rules = Rules::default();
@@ -58,10 +59,25 @@ pub(super) fn lower(
     rules
 }
 
+/// Returns the full names of the served methods' requests, and of the messages inside them.
+fn messages_in_requests(entries: &Entries) -> BTreeSet<String> {
+    let methods =
+        entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods);
+    let mut waiting: Vec<_> = methods.map(|method| method.input()).collect();
+    let mut found = BTreeSet::new();
+    while let Some(message) = waiting.pop() {
+        if found.insert(message.full_name().to_owned()) {
+            waiting.extend(message.fields().filter_map(|field| field.kind().as_message().cloned()));
+        }
+    }
+    found
+}
+
 struct RuleReader<'a> {
     lowering: &'a Lowering<'a>,
     /// The messages of which a method receives a stream.
     streamed: BTreeSet<String>,
+    requested: BTreeSet<String>,
 }
 
 impl RuleReader<'_> {
@@ -70,6 +86,7 @@ impl RuleReader<'_> {
         else {
             return MessageRules::default();
         };
+        findings.is_in_request = self.requested.contains(&message.name.wire);
         let mut rules =
             MessageReader { lowering: self.lowering, message, descriptor: &descriptor, findings }
                 .protovalidate();

@@ -19,7 +19,7 @@ macro_rules! __rule {
     ($presence:ident $type:ty; form($media:literal, $fields:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Form($fields)) };
     ($presence:ident $type:ty; xml($media:literal, $document:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Xml($document)) };
     ($presence:ident $type:ty; text($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::text()$(.$how())*) };
-    ($presence:ident $type:ty; bytes($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Bytes) };
+    ($presence:ident $type:ty; bytes $($rest:tt)*) => { $crate::message::Parameter::body(&[$crate::__media!(; bytes $($rest)*)]).$presence() };
     ($presence:ident $type:ty; lines($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::Lines) };
     ($presence:ident $type:ty; empty($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Empty) };
     ($presence:ident $type:ty; events($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: false }) };
@@ -50,7 +50,7 @@ macro_rules! __media {
     ($($type:ty)?; form($media:literal, $fields:expr $(,)?)) => { $crate::message::Media::new($media, $crate::message::Format::Form($fields)) };
     ($($type:ty)?; xml($media:literal, $document:expr $(,)?)) => { $crate::message::Media::new($media, $crate::message::Format::Xml($document)) };
     ($($type:ty)?; text($media:literal) $(.$how:ident())*) => { $crate::message::Media::new($media, $crate::message::Format::text()$(.$how())*) };
-    ($($type:ty)?; bytes($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Bytes) };
+    ($($type:ty)?; bytes($media:literal) $(.length($range:expr))?) => { $crate::message::Media::new($media, $crate::message::Format::Bytes)$(.length($range))? };
     ($($type:ty)?; lines($media:literal) $(.$how:ident())*) => { $crate::message::Media::new($media, $crate::message::Format::Lines) };
     ($($type:ty)?; empty($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Empty) };
     ($($type:ty)?; events($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Events { plain: false }) };
@@ -73,7 +73,7 @@ macro_rules! __read {
     ($r:ident $presence:ident; form $at:tt; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
     ($r:ident $presence:ident; xml $at:tt; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
     ($r:ident $presence:ident; text $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
-    ($r:ident $presence:ident; bytes $at:tt;) => { $r.bytes() };
+    ($r:ident $presence:ident; bytes $at:tt $(.length($range:expr))?;) => { $r.bytes() };
     ($r:ident $presence:ident; lines $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.lines(|value| value.$read($($($arg)*)?)) };
     ($r:ident $presence:ident; lines $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
         $r.framed_lines(&$crate::message::Framing::json()$(.$how())+, |value| value.$read($($($arg)*)?))
@@ -128,7 +128,7 @@ macro_rules! __write {
     ($w:ident required; form($media:literal, $fields:expr $(,)?); $value:expr) => { $w.form($media, const { $fields }, $value) };
     ($w:ident required; xml($media:literal, $document:expr $(,)?); $value:expr) => { $w.xml($media, const { $document }, $value) };
     ($w:ident required; text($media:literal) $(.$how:ident())*; $value:expr) => { $w.text($media, $value) };
-    ($w:ident required; bytes($media:literal); $value:expr) => { $w.bytes($media, $value) };
+    ($w:ident required; bytes($media:literal) $(.length($range:expr))?; $value:expr) => { $w.bytes($media, $value) };
     ($w:ident required; lines($media:literal) $(.$how:ident())*; $value:expr) => { $w.lines($media, $value) };
     ($w:ident required; events($media:literal); $value:expr) => { $w.events($media, false, $value) };
     ($w:ident required; events($media:literal).plain(); $value:expr) => { $w.events($media, true, $value) };

@@ -58,7 +58,7 @@ macro_rules! __part {
     (required $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };
     (optional $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };
     (@ json $part:literal $(.$how:ident($($setting:expr)?))*) => { $crate::message::PartRule::new($part, $crate::message::Format::Json)$(.$how($($setting)?))* };
-    (@ bytes $part:literal) => { $crate::message::PartRule::new($part, $crate::message::Format::Bytes) };
+    (@ bytes $part:literal $(.length($range:expr))?) => { $crate::message::PartRule::new($part, $crate::message::Format::Bytes)$(.length($range))? };
     (@ text $part:literal $(.$how:ident())*) => { $crate::message::PartRule::new($part, $crate::message::Format::text())$(.$how())* };
 }
 

@@ -182,17 +182,25 @@ pub(crate) fn limit(context: &Context, options: &Options) -> u64 {
     context.operation().body_limit.unwrap_or(options.body_limit)
 }
 
-/// A body that is passed on while it is still arriving.
-pub(crate) fn streamed(body: axum::body::Body, context: &Context, options: &Options) -> Body {
+/// A body that is passed on while it is still arriving, and fails unless it has from `min` to
+/// `limit` bytes.
+pub(crate) fn streamed(
+    body: axum::body::Body,
+    (min, limit): (u64, u64),
+    context: &Context,
+    options: &Options,
+) -> Result<Body, Rejection> {
     // The length is the body's own, since `Content-Length` is wrong after a layer decompresses it.
     let body = Body::from_http(body);
     let length = body.length();
+    if length.is_some_and(|length| length < min) {
+        return Err(rejection(BodyError::Malformed(response_text::FILE_TOO_SHORT)));
+    }
+
     let stream = Paced::new(Box::pin(body), options.body_timeout);
-    let limit = limit(context, options);
     let watch = context.watch_body();
-    Body::of(Box::pin(Limited { stream, left: limit, limit, watch: watch.clone() }))
-        .with_known_length(length)
-        .watched(watch)
+    let limited = Limited { stream, left: limit, min, limit, watch: watch.clone() };
+    Ok(Body::of(Box::pin(limited)).with_known_length(length).watched(watch))
 }
 
 /// The response to a streamed body that has failed.
@@ -405,6 +413,7 @@ fn incomplete(error: &dyn std::error::Error) -> Rejection {
 struct Limited {
     stream: Paced,
     left: u64,
+    min: u64,
     limit: u64,
     watch: Arc<Watch>,
 }
@@ -416,8 +425,12 @@ impl Stream for Limited {
         mut self: Pin<&mut Self>,
         context: &mut TaskContext<'_>,
     ) -> Poll<Option<Self::Item>> {
-        let Some(item) = ready!(Pin::new(&mut self.stream).poll_next(context)) else {
-            return Poll::Ready(None);
+        let item = match ready!(Pin::new(&mut self.stream).poll_next(context)) {
+            Some(item) => item,
+            None if self.limit - self.left < std::mem::take(&mut self.min) => {
+                Err(BodyError::Malformed(response_text::FILE_TOO_SHORT))
+            }
+            None => return Poll::Ready(None),
         };
         let item = item.and_then(|bytes| {
             self.left =

@@ -17,6 +17,8 @@ pub(crate) const CURSOR_INVALID: &str = "the cursor is not valid for this operat
 pub(crate) const CURSOR_FOREIGN: &str = "the cursor belongs to another caller";
 pub(crate) const CONTENT_ENCODING: &str = "`Content-Encoding` is not supported";
 pub(crate) const BODY_TIMEOUT: &str = "the request body did not arrive in time";
+pub(crate) const FILE_TOO_SHORT: &str =
+    "the request body has fewer bytes than the operation requires";
 pub(crate) const BODY_INCOMPLETE: &str = "is incomplete";
 pub(crate) const EMPTY_PATCH: &str = "the request body must set at least one property";
 pub(crate) const INVALID_REQUEST: &str = "the request is invalid";

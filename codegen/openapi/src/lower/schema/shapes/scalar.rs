@@ -5,6 +5,7 @@ use super::shape::LoweredSchema;
 use crate::lower::pattern::Translated;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::Facts;
+use counterpart_diagnostic::codes::lower as codes;
 use counterpart_document::load::Node;
 use counterpart_model::{Assertion, Format, OwnType, Pattern, Text, Type};
 
@@ -19,6 +20,10 @@ impl<'a> SchemaReader<'a> {
                 Some(Known::Checked(_) | Known::Binary) => {}
                 Some(Known::Secret) => secret = true,
                 None if self.format_types.contains_key(name) => {}
+                // The pattern says what the format means.
+                None if !facts.text.patterns.is_empty() => {
+                    self.report.note_unenforced(*node, codes::UNKNOWN_FORMAT);
+                }
                 None => self.report_unknown_format(*node, name, "for strings"),
             }
         }

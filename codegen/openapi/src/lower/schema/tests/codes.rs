@@ -79,7 +79,10 @@ fn every_code_fires() {
 fn every_code_has_a_document() {
     // Two are retired. The last four need several files or an operation, and have their documents in
     // `tests/toolkit/diagnostics`.
-    let others = ["CP1116", "CP1152", "CP1166", "CP1172", "CP1168", "CP1169", "CP1173", "CP1174"];
+    let others = [
+        "CP1116", "CP1152", "CP1166", "CP1172", "CP1168", "CP1169", "CP1173", "CP1174", "CP1175",
+        "CP1176",
+    ];
     let fired: Vec<&str> = DOCUMENTS.iter().map(|(code, _)| *code).chain(others).collect();
     let missing: Vec<&str> =
         codes::ALL.iter().map(|code| code.id).filter(|id| !fired.contains(id)).collect();

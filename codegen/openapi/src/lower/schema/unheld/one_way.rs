@@ -7,7 +7,7 @@ use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
 use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Additional, Member, OneWay, Presence, Shape, TypeId, Types};
+use counterpart_model::{Additional, Member, OneWay, Origin, Presence, Shape, TypeId, Types};
 use std::collections::{HashMap, HashSet};
 
 const READ_ONLY: &str = "readOnly";
@@ -37,6 +37,9 @@ pub(super) fn compare<'a>(
     let mut ignored = Vec::new();
     for (owner, definition) in types.iter() {
         let Shape::Object(object) = &definition.shape else { continue };
+        if matches!(object.additional, Additional::Kept { .. }) && !reader.is_literal {
+            ignored.extend(on_map_values(reader, owner, &definition.origin));
+        }
         for member in &object.members {
             let property = member.origin.span;
             let Some(all) = schemas.get(&property) else { continue };
@@ -57,6 +60,12 @@ pub(super) fn compare<'a>(
                 let diagnostic = if has_both {
                     warning
                         .help("a property cannot have both `readOnly` and `writeOnly`; remove one")
+                } else if keyword == READ_ONLY && reader.has_server {
+                    // No action is certain: the second edit would delete an input.
+                    warning.help(
+                        "remove `readOnly` if callers send this property, or else set it on the \
+                         property's outermost schema",
+                    )
                 } else {
                     let advice =
                         format!("set `{keyword}: true` on the property's outermost schema");
@@ -67,6 +76,23 @@ pub(super) fn compare<'a>(
         }
     }
     ignored
+}
+
+/// Finds `writeOnly` on the values of a struct's own map, which responses would still include.
+fn on_map_values(
+    reader: &mut SchemaReader<'_>,
+    owner: TypeId,
+    object: &Origin,
+) -> Option<IgnoredKeyword> {
+    let facts = reader.facts(overlay::node_at(reader.resolver.workspace(), object)?);
+    let is_hidden = reader.access(&facts).is_write_only;
+    let place = keywords(reader, &value_schemas(&facts)).1.filter(|_| !is_hidden)?;
+    let message = "`writeOnly` has no effect on an object's additional properties";
+    let diagnostic = Diagnostic::warning(codes::UNHELD_DIRECTION, message)
+        .at(place, "ignored")
+        .at(object.span, "responses still include them, so a handler could send them back")
+        .help("move these values to a map of their own, in a property with `writeOnly: true`");
+    Some(IgnoredKeyword { owner, keyword: WRITE_ONLY, property: place, diagnostic })
 }
 
 /// Finds the keywords of a property that has no field, so that a server's map would pass it on.

@@ -69,21 +69,27 @@ fn write_only(schemas: &Schemas<'_>, received: &Structs<'_>) -> Vec<Lost> {
             && !matches!(object.additional, Additional::Kept { .. })
             && received.iter().any(|(other, _)| std::ptr::eq(*other, object));
         let places = object.members.iter().map(|member| member.origin.span);
-        let evident = places.filter(|place| is_empty || shown.contains(place));
+        let is_shown = places.clone().any(|at| shown.contains(&at) && declared.contains_key(&at));
+        let evident =
+            places.filter(|place| if is_shown { shown.contains(place) } else { is_empty });
         let dropped: Vec<_> = evident.filter_map(|place| declared.get(&place)).collect();
         let Some(first) = dropped.first() else { continue };
 
         let keys: Vec<_> = dropped.iter().filter_map(|one| one.property.key()).collect();
         let message = format!("responses drop `{}` because of `writeOnly`", keys.join("`, `"));
-        let evidence = if is_empty {
-            "this leaves the response with no fields"
+        let warning = Diagnostic::warning(codes::WRITE_ONLY_RESPONSE, message);
+        let diagnostic = if is_shown {
+            let actions = readable(workspace, &dropped).unwrap_or_default();
+            warning
+                .at(first.property.place(), "a response example includes this property")
+                .help_with_actions("remove `writeOnly`, unless it protects a secret", &actions)
         } else {
-            "a response example includes this property"
+            // Frameworks repeat a login's request as its response, so an action could expose the
+            // password.
+            warning
+                .at(first.property.place(), "this leaves the response with no fields")
+                .help("the response probably has another schema; describe what the service sends")
         };
-        let actions = readable(workspace, &dropped).unwrap_or_default();
-        let diagnostic = Diagnostic::warning(codes::WRITE_ONLY_RESPONSE, message)
-            .at(first.property.place(), evidence)
-            .help_with_actions("remove `writeOnly`, unless it protects a secret", &actions);
         let names = dropped.iter().map(|one| workspace.name_of(one.property)).collect();
         lost.push(Lost { kind: LossKind::Field, names, diagnostic });
     }

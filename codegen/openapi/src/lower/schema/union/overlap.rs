@@ -32,7 +32,7 @@ impl<'a> SchemaReader<'a> {
                 )
                 .help(
                     "add a `discriminator` or a required property that tells them apart, or use \
-                     `anyOf`",
+                     `anyOf`; to accept such requests as they are, call `tolerant()` on the service",
                 ),
         );
     }

@@ -84,8 +84,8 @@ fn print_method(service: &str, method: &str, guards: &MethodGuards, sheet: &mut 
         request => if let Some(request) = &guards.request {
             sheet.line(format!("request {};", string(request)));
         },
-        kept => for (message, number) in &guards.kept {
-            sheet.line(format!("keep {} {number};", string(message)));
+        kept => for path in &guards.kept {
+            sheet.line(format!("keep {path:?};"));
         },
         enums => for ClosedEnum { number, name, values } in &guards.enums {
             let values = joined(values.iter().map(i32::to_string));

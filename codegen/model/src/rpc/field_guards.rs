@@ -1,6 +1,6 @@
 //! The fields that a server clears or refuses, apart from validating them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The fields that servers clear or refuse, and the methods in which they occur.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -34,9 +34,9 @@ pub struct MethodGuards {
     pub response: Option<String>,
     /// The request's full name, if its `OUTPUT_ONLY` fields are cleared.
     pub request: Option<String>,
-    /// The `OUTPUT_ONLY` fields that stay because a route's path sets them, as keys of a
-    /// [`Filter`].
-    pub kept: Vec<(String, u32)>,
+    /// The `OUTPUT_ONLY` fields that stay because a route's path sets them. Each is the list of
+    /// field numbers that leads to it from the request.
+    pub kept: BTreeSet<Vec<u32>>,
     /// The request's fields in which an unknown enum number is refused.
     pub enums: Vec<ClosedEnum>,
 }

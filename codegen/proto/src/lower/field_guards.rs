@@ -130,11 +130,13 @@ fn name_if_filtered(filter: &Filter, message: &MessageDescriptor) -> Option<Stri
 }
 
 /// Returns the `OUTPUT_ONLY` fields that a path variable of the method's routes sets.
-fn bound_output_fields(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Vec<(String, u32)> {
+fn bound_output_fields(lowering: &Lowering<'_>, method: &MethodDescriptor) -> BTreeSet<Vec<u32>> {
     let bindings = lowering.rest.bindings.iter().filter(|binding| binding.method == *method);
-    let fields = bindings.flat_map(|binding| binding.path_fields.iter().flatten());
-    let keys: BTreeSet<_> = fields.filter(|field| is_output_only(field)).map(key).collect();
-    keys.into_iter().collect()
+    let marked = bindings.flat_map(|binding| &binding.path_fields).filter_map(|path| {
+        let last = path.iter().position(is_output_only)?;
+        Some(path.iter().take(last + 1).map(FieldDescriptor::number).collect())
+    });
+    marked.collect()
 }
 
 /// Returns the messages that are streamed to a server, or occur in a response. They carry data that

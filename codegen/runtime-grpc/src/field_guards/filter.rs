@@ -27,14 +27,10 @@ pub enum Action {
 impl Filter {
     /// Filters an encoded message, except for the `kept` fields. Returns `None` if the message is
     /// malformed or too deep.
-    pub(crate) fn apply(
-        self,
-        message: &str,
-        encoded: &[u8],
-        kept: &[(&str, u32)],
-    ) -> Option<Vec<u8>> {
-        let mut pass = Pass { filter: self, kept, out: Vec::with_capacity(encoded.len()) };
-        pass.message(message, encoded, 0)?;
+    pub(crate) fn apply(self, message: &str, encoded: &[u8], kept: &[&[u32]]) -> Option<Vec<u8>> {
+        let out = Vec::with_capacity(encoded.len());
+        let mut pass = Pass { filter: self, kept, path: Vec::new(), out };
+        pass.message(message, encoded)?;
         Some(pass.out)
     }
 
@@ -58,18 +54,20 @@ impl Filter {
 /// One run of a filter.
 struct Pass<'k> {
     filter: Filter,
-    kept: &'k [(&'k str, u32)],
+    kept: &'k [&'k [u32]],
+    /// The field numbers that lead to the current record.
+    path: Vec<u32>,
     out: Vec<u8>,
 }
 
 impl Pass<'_> {
-    fn message(&mut self, name: &str, encoded: &[u8], depth: usize) -> Option<()> {
+    fn message(&mut self, name: &str, encoded: &[u8]) -> Option<()> {
         let fields = self.filter.of_message(name);
         if fields.0.is_empty() {
             self.out.extend_from_slice(encoded);
             return Some(());
         }
-        if depth > MAX_DEPTH {
+        if self.path.len() > MAX_DEPTH {
             return None;
         }
 
@@ -77,22 +75,23 @@ impl Pass<'_> {
         let packed = if is_any { packed_type(encoded)? } else { "" };
         let mut rest = encoded;
         while let Some(record) = Record::take(&mut rest) {
-            let action = fields.action(record.number);
-            match action.filter(|_| !self.kept.contains(&(name, record.number))) {
+            self.path.push(record.number);
+            match fields.action(record.number).filter(|_| !self.kept.contains(&&*self.path)) {
                 None => self.out.extend_from_slice(record.bytes),
                 Some(Action::Clear) => {}
                 Some(Action::Reset(default)) => self.out.extend_from_slice(default),
-                Some(Action::Enter(inner)) => self.nested(inner, &record, depth)?,
-                Some(Action::Unpack) => self.nested(packed, &record, depth)?,
+                Some(Action::Enter(inner)) => self.nested(inner, &record)?,
+                Some(Action::Unpack) => self.nested(packed, &record)?,
             }
+            self.path.pop();
         }
         rest.is_empty().then_some(())
     }
 
-    fn nested(&mut self, name: &str, record: &Record<'_>, depth: usize) -> Option<()> {
+    fn nested(&mut self, name: &str, record: &Record<'_>) -> Option<()> {
         encode_key(record.number, record.wire_type, &mut self.out);
         let start = self.out.len();
-        self.message(name, record.content, depth + 1)?;
+        self.message(name, record.content)?;
 
         match record.wire_type {
             WireType::StartGroup => encode_key(record.number, WireType::EndGroup, &mut self.out),

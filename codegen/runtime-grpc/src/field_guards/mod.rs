@@ -39,8 +39,8 @@ pub struct MethodGuards {
     pub response: &'static str,
     /// The request's full name if it's filtered, and otherwise empty.
     pub request: &'static str,
-    /// The messages and numbers of the request's fields that aren't cleared.
-    pub kept: &'static [(&'static str, u32)],
+    /// The request's fields that aren't cleared, each as the field numbers that lead to it.
+    pub kept: &'static [&'static [u32]],
     /// The number, name and sorted values of each checked enum field in the request.
     pub enums: &'static [(i32, &'static str, &'static [i32])],
 }
@@ -55,7 +55,7 @@ macro_rules! field_guards {
         $($service:literal $method:literal {
             $(response $response:literal;)?
             $(request $request:literal;)?
-            $(keep $holder:literal $kept:literal;)*
+            $(keep $kept:expr;)*
             $(enum $number:literal $name:literal $values:expr;)*
         })*
     ) => {
@@ -67,7 +67,7 @@ macro_rules! field_guards {
                 name: $method,
                 response: ::core::concat!($($response)?),
                 request: ::core::concat!($($request)?),
-                kept: &[$(($holder, $kept)),*],
+                kept: &[$(&$kept),*],
                 enums: &[$(($number, $name, &$values)),*],
             }),*],
         }

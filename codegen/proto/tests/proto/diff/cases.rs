@@ -70,7 +70,16 @@ message User {
   string code = 2 [(google.api.field_behavior) = INPUT_ONLY];
   string token = 3 [debug_redact = true];
 }",
-    edits: &[&[("OUTPUT_ONLY", "OPTIONAL")], &[("INPUT_ONLY", "OPTIONAL")], &[("true", "false")]],
+    edits: &[
+        &[("OUTPUT_ONLY", "OPTIONAL")],
+        &[("INPUT_ONLY", "OPTIONAL")],
+        &[("true", "false")],
+        &[("debug_redact = true", "debug_redact = true, (google.api.field_behavior) = INPUT_ONLY")],
+        &[(
+            "debug_redact = true",
+            "debug_redact = true, (google.api.field_behavior) = OUTPUT_ONLY",
+        )],
+    ],
 };
 
 const TYPES: Group = Group {

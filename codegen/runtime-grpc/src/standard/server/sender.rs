@@ -116,6 +116,7 @@ impl<'handler, R> Responses<'handler, R> {
     ///
     /// After this, an error ends the stream, and the handler is no longer a
     /// [write](super::Server#when-a-caller-leaves).
+    #[doc(alias = "send")]
     pub fn open(self) -> Sender<'handler, R> {
         self.call.progress().allow_cancellation();
         // If the caller has left, the first `send` reports it.

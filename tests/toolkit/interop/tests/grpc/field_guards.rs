@@ -288,6 +288,7 @@ async fn only_create_methods_clear_output_only_fields() {
     let named = client().create_named_user(applicant(true)).await.unwrap();
     let user = request_in::<CreateUserRequest>(named).user.unwrap();
     assert_eq!((user.name.as_str(), user.admin), ("root", false));
+    assert_eq!(user.reports[0].name, "");
 }
 
 #[tokio::test]

@@ -42,6 +42,12 @@ fn the_code_of_the_pages_works() {
     if !runs_build_script {
         files.get_mut("tests/switched.rs").unwrap().clear();
     }
+    // The project outlives a run, and Cargo would still build a test that has left the pages.
+    for entry in std::fs::read_dir(project.join("tests")).into_iter().flatten().flatten() {
+        if !files.contains_key(&format!("tests/{}", entry.file_name().display())) {
+            std::fs::remove_file(entry.path()).unwrap();
+        }
+    }
     for (file, text) in &files {
         write_if_changed(&project.join(file), text);
     }

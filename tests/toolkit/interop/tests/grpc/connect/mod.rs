@@ -55,6 +55,9 @@ impl chat::Handlers for Chat {
 
     async fn follow(&self, call: Call, line: Line, lines: Responses<'_, Line>) -> Outcome<()> {
         set_metadata(&call);
+        if line == text("fail") {
+            return Err(Status::not_found("no such room").into());
+        }
         let lines = lines.open();
         for line_number in 1..=line.line_number {
             lines.send(Line { line_number, ..Line::default() }).await?;

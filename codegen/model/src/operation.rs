@@ -317,7 +317,9 @@ pub struct Part {
     pub max_items: Option<u64>,
     /// For a request's part that's a file, or for each file of a list.
     pub file_length: FileLength,
-    /// True if `Debug` hides the value because it's `writeOnly`.
+    /// Only crates without a server have a request's `readOnly` parts.
+    pub is_read_only: bool,
+    /// True if the part is `writeOnly`, so `Debug` hides its value.
     pub is_write_only: bool,
     pub presence: Presence,
     pub headers: Vec<HeaderField>,

@@ -120,8 +120,8 @@ fn the_crate_of_a_document_is_found_in_another_workspace_of_the_repository() {
 
 #[test]
 fn each_command_sees_the_same_limit_however_the_document_is_named() {
-    // A selection doesn't narrow what the commands see.
-    let root = project(" --operation listToys");
+    // A client's selection doesn't narrow what the commands see.
+    let root = project(" --only client --operation listToys");
     write(&root, &[("fix.yaml", &overlay(10))]);
     let site = Site::start(&[["/openapi.yaml", "200 OK", DOCUMENT]]);
     let url = format!("{}/openapi.yaml", site.url);

@@ -183,6 +183,11 @@ impl Options {
         self.has_former_conventions || self.is_for_progenitor
     }
 
+    /// Returns true if the contract is only read to compare it with another version.
+    fn is_compared(&self) -> bool {
+        self.has_no_server && self.has_no_client && !self.is_for_tool
+    }
+
     fn merges_files(&self) -> bool {
         !self.keeps_files_apart && !self.is_for_progenitor
     }

@@ -169,7 +169,8 @@ impl<'c> Builder<'c, '_> {
             docs: _,
             json_kind: _,
             file_length,
-            is_write_only: _,
+            is_read_only,
+            is_write_only,
         } = part;
         let mut node = Node::default();
         self.remark(&mut node, Topic::RustName, &name.rust);
@@ -177,6 +178,10 @@ impl<'c> Builder<'c, '_> {
         node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
         node.data.media_type = Some(media_type.clone());
         node.state(Topic::Repeatable, *repeated);
+        if self.is_for_verdicts() {
+            node.state(Topic::ReadOnly, *is_read_only);
+            node.state(Topic::WriteOnly, *is_write_only);
+        }
         range(&mut node, *min_items, *max_items, [Constraint::MinItems, Constraint::MaxItems]);
         self.headers(&mut node, headers);
         let mut content = self.content(content);

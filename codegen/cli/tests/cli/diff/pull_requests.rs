@@ -328,3 +328,39 @@ fn a_scalar_variant_does_not_hide_the_tag_of_the_others() {
         run(&folder, "diff old.yaml new.yaml", code);
     }
 }
+
+#[test]
+fn a_part_or_a_problem_cannot_lose_its_protection_unnoticed() {
+    let protected = "openapi: 3.1.0
+info: { title: Pets, version: 1.0.0 }
+paths:
+  /pets:
+    post:
+      operationId: addPet
+      requestBody:
+        content:
+          multipart/form-data:
+            schema: { properties: { name: { type: string }, approved: { type: boolean, readOnly: true } } }
+      responses:
+        '204': { description: Done. }
+        '409':
+          description: Taken.
+          content:
+            application/problem+json:
+              schema:
+                required: [code]
+                properties: { code: { const: taken }, key: { type: string, writeOnly: true } }
+";
+    for (keyword, removed, added) in [
+        ("readOnly", "became-writable", "became-read-only"),
+        ("writeOnly", "became-readable", "became-write-only"),
+    ] {
+        let open = protected.replace(&format!(", {keyword}: true"), "");
+        let folder = folder_with(&[("protected.yaml", protected), ("open.yaml", &open)]);
+        let forth =
+            run(&folder, "diff protected.yaml open.yaml --fail-on handlers --format json", 1);
+        assert!(forth.contains(removed), "{forth}");
+        let back = lines(&report(&folder, &["open.yaml", "protected.yaml"]));
+        assert!(back.contains(added), "{back}");
+    }
+}

@@ -71,15 +71,22 @@ fn is_skipped<'a>(
     medium: &Medium<'_, 'a>,
     property: &Property<'a>,
 ) -> bool {
-    if lowering.options.has_no_server && !lowering.options.is_for_tool {
-        return false;
-    }
+    (!lowering.options.has_no_server || lowering.options.is_for_tool)
+        && is_withheld(lowering, medium, property, medium.direction)
+}
 
+/// Returns true if `readOnly` or `writeOnly` keeps a part out of this direction.
+fn is_withheld<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    property: &Property<'a>,
+    direction: Direction,
+) -> bool {
     // Several schemas in `allOf` can declare the part, and each one's keyword counts.
     let conjuncts = medium.node.get("schema").map(|schema| lowering.conjuncts(schema));
     let mut schemas =
         conjuncts.into_iter().flatten().filter_map(|one| one.get("properties")?.get(property.name));
-    schemas.any(|schema| lowering.schemas.is_for_other_direction(schema, medium.direction))
+    schemas.any(|schema| lowering.schemas.is_for_other_direction(schema, direction))
 }
 
 /// Returns true if the schema of a request allows no parts but its `properties`.
@@ -102,6 +109,7 @@ pub(super) fn refuses_other_parts<'a>(
     !declares_more && any(OTHER_PROPERTIES, |value| value.as_bool() == Some(false))
 }
 
+const REQUEST: Direction = Direction { request: true, response: false };
 const RESPONSE: Direction = Direction { request: false, response: true };
 
 const OTHER_PROPERTIES: &[&str] = &["additionalProperties", "unevaluatedProperties"];
@@ -264,7 +272,8 @@ fn part<'a>(
         min_items,
         max_items,
         file_length,
-        is_write_only: lowering.schemas.is_for_other_direction(property.schema, RESPONSE),
+        is_read_only: is_withheld(lowering, medium, property, REQUEST),
+        is_write_only: is_withheld(lowering, medium, property, RESPONSE),
         presence,
         headers,
     })

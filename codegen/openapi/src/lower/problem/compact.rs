@@ -71,7 +71,7 @@ fn problem<'a>(
         type_uri: type_uri.as_deref(),
         rfc9457: true,
     };
-    let Ok(mut members) = members(&object, &order, facts, &lowering.schemas) else {
+    let Ok(mut members) = members(&object, &order, facts, lowering) else {
         return envelope(lowering, entry, schema, "it requires a different status");
     };
     pinned_code(lowering, entry, schema, discriminator, &travels)?;

@@ -1,5 +1,6 @@
 //! The properties in the body of a problem, and the source of each value.
 
+use super::super::Lowering;
 use super::super::schema::Schemas;
 use counterpart_model::{
     Literal, Member, MemberSource, Object, OneWay, ProblemMember, Shape, Type,
@@ -26,19 +27,22 @@ pub(super) struct Facts<'f> {
 pub(super) struct OtherStatus;
 
 /// The properties in the given order, followed by those that it does not contain. Like any
-/// response, a problem has no `writeOnly` properties.
+/// response, a problem has no `writeOnly` properties, but a comparison needs them to see the
+/// keyword change.
 pub(super) fn members(
     object: &Object,
     order: &[&str],
     facts: Facts<'_>,
-    schemas: &Schemas<'_>,
+    lowering: &Lowering<'_>,
 ) -> Result<Vec<ProblemMember>, OtherStatus> {
+    let Lowering { schemas, options, .. } = lowering;
+    let has_write_only = options.is_literal() || options.is_compared();
     let mut members = Vec::new();
     for pin in &object.pins {
         members.push(member(&pin.wire, pinned(&pin.wire, &pin.value, facts)?));
     }
     for field in &object.members {
-        if matches!(field.one_way, Some(OneWay::WriteOnly { .. })) && !schemas.is_literal() {
+        if matches!(field.one_way, Some(OneWay::WriteOnly { .. })) && !has_write_only {
             continue;
         }
         let wire = field.name.wire.as_str();

@@ -198,7 +198,7 @@ fn problem<'a>(
     media_type: &str,
     docs: Docs,
 ) -> Result<Problem, Reported> {
-    let members = members(&body.object, &body.order, facts, &lowering.schemas);
+    let members = members(&body.object, &body.order, facts, lowering);
     let Ok(members) = members else {
         return Err(lowering.report(
             Diagnostic::skipped(

@@ -252,11 +252,6 @@ impl<'a> Schemas<'a> {
         if direction.request { access.is_read_only } else { access.is_write_only }
     }
 
-    /// See [`SchemaReader::is_literal`].
-    pub(crate) fn is_literal(&self) -> bool {
-        self.reader.is_literal
-    }
-
     /// Returns true if a property with this schema is `readOnly` or `writeOnly`.
     pub(crate) fn is_one_way(&mut self, schema: Node<'a>) -> bool {
         let facts = self.reader.facts(schema);

@@ -104,6 +104,12 @@ impl Generation {
         &mut self.product.diagnostics
     }
 
+    /// The contract's files that could be private, for the command.
+    #[doc(hidden)]
+    pub fn unvouched_files(&self) -> &[counterpart_document::load::Unvouched] {
+        &self.facts.unvouched
+    }
+
     /// The traits in the files of the product, for the command.
     #[doc(hidden)]
     pub fn outline(&self) -> &Outline {

@@ -43,6 +43,7 @@ mod mock;
 mod new;
 mod notes;
 mod pages;
+mod private_files;
 mod project;
 mod publish;
 mod remote;

@@ -5,6 +5,7 @@ use counterpart_build::{Build, Generation, Language, Publication};
 
 use crate::arguments::Publish;
 use crate::exit_status::ExitStatus;
+use crate::private_files::{self, Copied};
 use crate::report;
 use crate::source::{self, Command, Location, Source};
 
@@ -17,12 +18,14 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     source::print_note(&[&source]);
     let build = arguments.version.iter().fold(source.build_to_inspect()?, Build::version);
     let mut generation = report::with_progress(&build.clone().judged())?;
+    private_files::refuse(&mut generation, Copied::Definitions);
     // Without a version, a plain `publish` fails too, and says how to declare one.
     let is_replacing = arguments.replace && generation.declares_version();
     let is_allowed = !is_replacing || generation.can_replace();
     let publication = if is_replacing && is_allowed {
         let compared = generation;
         generation = report::with_progress(&build.clone().published(Vec::new()).judged())?;
+        private_files::refuse(&mut generation, Copied::Definitions);
         generation.replace(&compared)
     } else if is_allowed {
         generation.publish()

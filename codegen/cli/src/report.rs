@@ -13,6 +13,7 @@ use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
 use crate::diagnostics::{Naming, print_diagnostics};
 use crate::diff::{self, Finding, Findings};
+use crate::private_files::{self, Copied};
 
 /// Changes that are listed in a terminal. Scripts get all of them.
 const LISTED_CHANGES: usize = 20;
@@ -246,7 +247,9 @@ fn failing_operations(diagnostics: &Diagnostics) -> String {
 pub(crate) fn with_progress(build: &Build) -> Result<Generation, String> {
     let stream = std::io::stderr();
     let mut line = Line { out: stream.is_terminal().then_some(stream) };
-    Ok(build.generate(&mut |stage| line.show(stage))?)
+    let mut generation = build.generate(&mut |stage| line.show(stage))?;
+    private_files::refuse(&mut generation, Copied::Descriptions);
+    Ok(generation)
 }
 
 /// A line with the present stage, which is removed on drop.

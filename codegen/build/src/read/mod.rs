@@ -19,7 +19,7 @@ use counterpart_check::evolution::{Change, Versioned};
 use counterpart_check::verdict::Report;
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span};
-use counterpart_document::load::Public;
+use counterpart_document::load::{Public, Unvouched};
 use counterpart_model::{Contract, Version, rpc};
 use counterpart_openapi::{PageReport, ServerGaps};
 
@@ -90,6 +90,8 @@ pub(crate) struct Facts {
     /// A message for each `--tag` and `--operation` that selects nothing.
     pub(crate) unknown_selections: Vec<String>,
     pub(crate) pages: PageReport,
+    /// The files that could be private, unless `accept` allows copying them.
+    pub(crate) unvouched: Vec<Unvouched>,
     pub(crate) server_gaps: Option<ServerGaps>,
     /// The rules under which this document would mean something else.
     pub(crate) former_rules: FormerRules,

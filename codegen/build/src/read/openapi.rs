@@ -6,7 +6,7 @@ use std::path::{Component, Path, PathBuf};
 use counterpart_check::evolution::judge;
 use counterpart_check::lint;
 use counterpart_check::verdict::Report;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Severity, SourceId};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Severity, SourceId, codes};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides};
@@ -63,6 +63,10 @@ pub(crate) fn read(
     reading.facts.publisher = Some(Publisher::Document(path.to_owned()));
     let workspace = load(path, overlays, files, &mut reading.sources, &mut reading.diagnostics)?;
     reading.documents.extend(workspace.files().map(Path::to_owned));
+    // A `root` holds a revision, whose files are committed.
+    if settings.root.is_none() && !settings.accepts(codes::load::PRIVATE_FILE) {
+        reading.facts.unvouched = workspace.unvouched().to_vec();
+    }
     // An overlay that erases values would cause diagnostics about lines that are correct.
     strictness::raise_errors(settings, subject, &mut reading.diagnostics);
     let is_raised = |found: &Diagnostic| {

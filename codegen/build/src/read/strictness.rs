@@ -20,8 +20,7 @@ pub(super) fn raise_errors(
     let is_owner = has_server || settings.is_sdk || settings.has_sdk_overlays;
 
     diagnostics.amend(|found| {
-        let is_accepted =
-            || settings.accepted.iter().any(|id| id.eq_ignore_ascii_case(found.code.id));
+        let is_accepted = || settings.accepts(found.code);
         let is_error = match found.error_for? {
             ErrorFor::Servers => is_current && has_server,
             ErrorFor::ServersUnlessAccepted => is_current && has_server && !is_accepted(),

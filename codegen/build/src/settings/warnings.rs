@@ -22,6 +22,12 @@ impl Build {
     }
 }
 
+impl Settings {
+    pub(crate) fn accepts(&self, code: &Code) -> bool {
+        self.accepted.iter().any(|id| id.eq_ignore_ascii_case(code.id))
+    }
+}
+
 pub(crate) fn accepted_codes(settings: &Settings) -> Result<Vec<&'static Code>, UsageError> {
     let find = |id: &String| {
         codes::find(id).ok_or_else(|| {

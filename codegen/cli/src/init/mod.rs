@@ -27,6 +27,7 @@ use crate::arguments::{CrateOptions, Format, Init};
 use crate::changes::Changes;
 use crate::exit_status::ExitStatus;
 use crate::handlers::Surveys;
+use crate::private_files::{self, Copied};
 use crate::project::{exists, shared_root};
 use crate::target::Target;
 use crate::{installation, pages, report, service};
@@ -62,6 +63,9 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         target.build = target.build.published(Vec::new());
     }
     let mut generation = report::with_progress(&target.build)?;
+    if is_copied {
+        private_files::refuse(&mut generation, Copied::Definitions);
+    }
     // `generate` would fail, so the project would be broken from its first commit.
     generation.diagnostics_mut().amend(|found| {
         Product::is_fault(found).then(|| Diagnostic { severity: Severity::Error, ..found.clone() })

@@ -447,7 +447,11 @@ fn a_public_document_gets_one_screen_that_names_each_missing_operation() {
         let short = printed.split_inclusive("\n\n").filter(|entry| !entry.contains("--> "));
         assert!(short.flat_map(str::lines).count() <= 40, "{printed}");
 
-        let summary = printed.lines().find(|line| line.contains("are supported")).unwrap();
+        let Some(summary) = printed.lines().find(|line| line.contains("are supported")) else {
+            // The corpus lacks a file that this document refers to.
+            assert!(path.ends_with("iceberg-s3-signer.yaml"), "{printed}");
+            continue;
+        };
         let summary = summary.split(';').next().unwrap();
         let counts: Vec<usize> = summary.split(' ').filter_map(|word| word.parse().ok()).collect();
         let entries = printed.split("missing operations:").skip(1);

@@ -360,6 +360,17 @@ crate::code::codes! {
     /// Point the action at the reference's target. If that's in another file, edit the file, or
     /// bundle the contract first. For servers, this is an error unless `accept` lists the code.
     OVERLAY_REFERENCE = "CP0047" "overlay adds a property next to `$ref`" Acceptable;
+    /// `publish` and `init` copy a contract's files whole, and generated crates contain its
+    /// descriptions. So they refuse a file that git ignores if it's Markdown, or if references only
+    /// reach a part of it. They also refuse Markdown from outside the contract's project.
+    ///
+    /// ```yaml
+    /// schema: { $ref: 'settings.yaml#/beta' }   # git ignores `settings.yaml`
+    /// ```
+    ///
+    /// Move what the contract needs to a file that git tracks. If the whole file is public, as
+    /// generated descriptions are, add the code to `accept`.
+    PRIVATE_FILE = "CP0048" "referenced file may be private" Plain;
     /// Swagger 2.0 is converted to OpenAPI 3.0, which can't express these array formats:
     ///
     /// - `tsv`

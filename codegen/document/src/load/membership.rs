@@ -5,7 +5,7 @@
 //! or if some reference finds a [definition](is_definition) in it.
 
 use std::collections::{BTreeMap, HashSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Span, codes};
 
@@ -32,13 +32,23 @@ const ANY_KIND: [Kind; 7] = [
     Kind::SecurityScheme,
 ];
 
+/// A file of the contract with content that no definition vouches for, so it could be private.
+#[derive(Debug, Clone)]
+pub struct Unvouched {
+    pub path: PathBuf,
+    /// The first reference to the file.
+    pub reference: Span,
+    /// True for Markdown. Any other such file has parts that no reference reaches.
+    pub is_description: bool,
+}
+
 /// Returns the files that belong to the contract, and warns about the others. A reference that
 /// needs a definition gets no warning, since following it is an error.
 pub(super) fn members(
     workspace: &Workspace,
     files: &dyn Files,
     diagnostics: &mut Diagnostics,
-) -> HashSet<SourceId> {
+) -> (HashSet<SourceId>, Vec<Unvouched>) {
     let root = workspace.root();
     let mut search = Search {
         workspace,
@@ -49,6 +59,8 @@ pub(super) fn members(
         seen: HashSet::new(),
         followed: HashSet::new(),
         optional: BTreeMap::new(),
+        joined: Vec::new(),
+        targets: HashSet::new(),
     };
     // A file that only has schemas can have any structure.
     if root.get("openapi").or(root.get("swagger")).is_some() {
@@ -65,7 +77,16 @@ pub(super) fn members(
             );
         }
     }
-    search.members
+    let unvouched = search.joined.into_iter().filter_map(|(file, root)| {
+        root.is_none_or(|root| !is_covered(root, &search.targets)).then_some(file)
+    });
+    (search.members, unvouched.collect())
+}
+
+/// Returns true if every value in a node is inside one of the targets.
+fn is_covered<'w>(node: Node<'w>, targets: &HashSet<Node<'w>>) -> bool {
+    let is_container = node.is_object() || node.is_array();
+    targets.contains(&node) || is_container && children(node).all(|one| is_covered(one, targets))
 }
 
 pub(super) fn refusal(path: &Path) -> String {
@@ -83,6 +104,10 @@ struct Search<'w> {
     followed: HashSet<Node<'w>>,
     /// For each file, a reference to it that the contract can do without.
     optional: BTreeMap<SourceId, Span>,
+    /// The members other than the root document, each with its content unless it's Markdown.
+    joined: Vec<(Unvouched, Option<Node<'w>>)>,
+    /// The values that references lead to.
+    targets: HashSet<Node<'w>>,
 }
 
 impl<'w> Search<'w> {
@@ -143,8 +168,11 @@ impl<'w> Search<'w> {
             let Some(path) = self.workspace.path(source) else { return };
             let is_description = reference.parent().and_then(Node::key) == Some("description")
                 && matches!(place, None | Some(Place::Prose | Place::Data));
+            let file =
+                Unvouched { path: path.to_owned(), reference: reference.span(), is_description };
             if is_description && is_markdown(&self.files.real_path(path)) {
                 self.members.insert(source);
+                self.joined.push((file, None));
                 return;
             }
 
@@ -158,10 +186,13 @@ impl<'w> Search<'w> {
                 return;
             }
             self.members.insert(source);
+            self.joined.push((file, root));
             let nodes = root.into_iter().flat_map(|root| root.document().nodes());
             self.references.extend(nodes.filter(|node| is_reference(*node)));
         }
-        self.waiting.extend(target.and_then(|target| target.node).zip(place));
+        let node = target.and_then(|target| target.node);
+        self.targets.extend(node);
+        self.waiting.extend(node.zip(place));
     }
 
     fn qualifies(&self, target: Target<'w>, place: Option<Place>) -> bool {

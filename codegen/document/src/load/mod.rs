@@ -42,6 +42,7 @@ mod yaml;
 
 pub use document::{Document, Identity, NodeId};
 pub use files::{Disk, Files, Public};
+pub use membership::Unvouched;
 pub use node::{Items, Kind, Member, Members, Node};
 pub(crate) use overlay::other_files::help as overlay_reference_help;
 #[doc(hidden)]

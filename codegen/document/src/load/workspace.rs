@@ -2,6 +2,7 @@
 
 use super::document::Document;
 use super::files::Files;
+use super::membership::Unvouched;
 use super::node::Node;
 use super::reference::{Base, Reference, is_reference, join, normalize};
 use super::sections;
@@ -35,6 +36,7 @@ pub struct Workspace {
     by_source: HashMap<SourceId, usize>,
     /// A hash of each file that doesn't belong to the contract.
     refused: HashMap<PathBuf, u64>,
+    unvouched: Vec<Unvouched>,
     /// Empty unless the documents were converted from Swagger 2.0.
     targets: Targets,
     /// The documents before that conversion.
@@ -134,6 +136,7 @@ impl Workspace {
                 by_path: BTreeMap::new(),
                 by_source: HashMap::new(),
                 refused: HashMap::new(),
+                unvouched: Vec::new(),
                 targets: Targets::new(),
                 swagger: None,
                 followed_sections: HashSet::new(),
@@ -172,7 +175,8 @@ impl Workspace {
         sources: &Sources,
         diagnostics: &mut Diagnostics,
     ) {
-        let members = membership::members(self, files, diagnostics);
+        let (members, unvouched) = membership::members(self, files, diagnostics);
+        self.unvouched = unvouched;
         for file in self.files.iter_mut().filter(|file| !members.contains(&file.source)) {
             file.is_member = false;
             // A checkout can change the line ends.
@@ -219,6 +223,11 @@ impl Workspace {
     /// changes.
     pub fn files(&self) -> impl Iterator<Item = &Path> {
         self.files.iter().filter(|file| file.is_member).map(|file| file.path.as_path())
+    }
+
+    /// The contract's files that could be private.
+    pub fn unvouched(&self) -> &[Unvouched] {
+        &self.unvouched
     }
 
     /// All valid documents, beginning with the root document.

@@ -275,7 +275,9 @@ fn run(fixture: &Fixture) -> (Vec<&'static str>, String) {
 fn every_code_has_a_document() {
     let fixtures: Vec<Fixture> =
         [load(), split(), swagger(), resolve()].into_iter().flatten().collect();
-    for code in codes::load::ALL.iter().chain(codes::resolve::ALL) {
+    // Only the CLI knows what git ignores.
+    let of_loader = codes::load::ALL.iter().filter(|code| **code != codes::load::PRIVATE_FILE);
+    for code in of_loader.chain(codes::resolve::ALL) {
         let mut all = String::new();
         for fixture in fixtures.iter().filter(|fixture| fixture.code == *code) {
             let (codes, shown) = run(fixture);

@@ -50,8 +50,9 @@ fn fixtures() -> Vec<Fixture> {
 #[test]
 fn every_code_has_a_page_and_a_fixture() {
     let fired: BTreeSet<String> = fixtures().into_iter().map(|fixture| fixture.code).collect();
-    // The CLI reports and tests the codes about the user's Rust code.
+    // The CLI reports and tests the codes about the user's Rust code and repository.
     let known = codes::all().filter(|code| !("CP5080"..="CP5082").contains(&code.id));
+    let known = known.filter(|code| *code != codes::load::PRIVATE_FILE);
     let known = known.filter(|code| codes::RETIRED.iter().all(|retired| retired.id != code.id));
     let known: BTreeSet<String> = known.map(|code| code.id.to_owned()).collect();
     assert_eq!(fired, known, "fixtures on the left, codes on the right");

@@ -259,6 +259,52 @@ components: { schemas: { A: { $ref: '../common.yaml#/Any' }, B: { $ref: any.yaml
 }
 
 #[test]
+fn an_ignored_file_is_only_copied_if_references_reach_all_of_it() {
+    let root = repository("ignored");
+    let copy = root.with_file_name("copy");
+    std::fs::create_dir_all(&copy).unwrap();
+    let beta = "beta: { description: New checkout }\n";
+    write_if_changed(&root.join(".gitignore"), "/settings.yaml\n");
+    write_if_changed(&root.join("settings.yaml"), &format!("{beta}db: {{ password: {SECRET} }}"));
+    let schemas = "components: { schemas: { Beta: { $ref: 'settings.yaml#/beta' } } }";
+    write_document(&root.join("openapi.yaml"), "", schemas);
+
+    for (folder, command) in [(&root, "publish openapi.yaml"), (&copy, "init ../shop/openapi.yaml")]
+    {
+        let printed = run(folder, command, 1);
+        assert!(printed.contains("error[CP0048]") && !printed.contains(SECRET), "{printed}");
+    }
+    run(&root, GENERATE, 0);
+    assert!(
+        ![root.join("published"), root.join("api"), copy.clone()].iter().any(|it| has_secret(it))
+    );
+
+    run(&copy, "init ../shop/openapi.yaml --accept CP0048", 0);
+    assert!(has_secret(&copy));
+    write_if_changed(&root.join("settings.yaml"), beta);
+    run(&root, "publish openapi.yaml", 0);
+}
+
+#[test]
+fn ignored_or_foreign_markdown_is_not_copied() {
+    let root = repository("markdown");
+    write_if_changed(&root.join(".gitignore"), "/notes.md\n");
+    write_if_changed(&root.with_file_name("diary.md"), SECRET);
+    symlink("../diary.md", root.join("linked.md")).unwrap();
+
+    for reference in ["notes.md", "../diary.md", "linked.md"] {
+        describe_with(&root, reference);
+        for command in [GENERATE, "publish openapi.yaml", "check openapi.yaml"] {
+            let printed = run(&root, command, 1);
+            assert!(printed.contains("error[CP0048]") && !printed.contains(SECRET), "{printed}");
+        }
+        assert!(!has_secret(&root.join("api")) && !has_secret(&root.join("published")));
+    }
+    run(&root, &format!("{GENERATE} --accept CP0048"), 0);
+    assert!(has_secret(&root.join("api")));
+}
+
+#[test]
 fn a_snapshot_reads_no_private_file_outside_itself() {
     let root = repository("snapshot");
     write_document(&root.join("openapi.yaml"), "", "");

@@ -92,6 +92,17 @@ fn limit_of_mock(root: &Path, argument: &str) -> Option<u32> {
     LIMITS.into_iter().find(|limit| is_valid(*limit) && !is_valid(limit + 1))
 }
 
+#[test]
+fn a_selection_only_narrows_what_diff_sees() {
+    let root = project(" --operation listToys");
+    write(&root, &[("fix.yaml", &overlay(10))]);
+
+    assert_eq!(number_after(&printed(&root, "check"), "at most "), 10);
+    assert_eq!(limit_of_mock(&root, ""), Some(10));
+    assert_eq!(limit_of_conform(&root, ""), Some(10));
+    assert!(printed(&root, "diff main:").contains("no changes"));
+}
+
 /// `conform` tries the limit and the number after it.
 fn limit_of_conform(root: &Path, argument: &str) -> Option<u32> {
     let targets = (0..=100).map(|limit| format!("/pets?limit={limit}")).collect::<Vec<_>>();
@@ -120,8 +131,7 @@ fn the_crate_of_a_document_is_found_in_another_workspace_of_the_repository() {
 
 #[test]
 fn each_command_sees_the_same_limit_however_the_document_is_named() {
-    // A client's selection doesn't narrow what the commands see.
-    let root = project(" --only client --operation listToys");
+    let root = project("");
     write(&root, &[("fix.yaml", &overlay(10))]);
     let site = Site::start(&[["/openapi.yaml", "200 OK", DOCUMENT]]);
     let url = format!("{}/openapi.yaml", site.url);

@@ -7,6 +7,7 @@ mod interruption;
 mod overlay;
 mod pages;
 mod repair;
+mod saved_response;
 mod selection;
 
 use std::collections::BTreeMap;
@@ -17,10 +18,11 @@ use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use counterpart_build::LoadedDocument;
-use counterpart_build::config::{Inputs, Owner};
+use counterpart_build::config::{Inputs, Owner, is_same_file};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, Options, Outcome, Plan, Report, Selection,
+    self, Calls, Client, Document, Options, Outcome, Overlay, Plan, Report, Selection,
 };
+use counterpart_conform::{Side, Validator};
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, SchemeKind};
@@ -60,6 +62,7 @@ reports missing or duplicate items, along with the setting to fix.
 
 Examples:
   counterpart conform http://localhost:8080 --pages api/counterpart.toml
+  counterpart conform --write-overlay observed.yaml --only 'POST /query' --response response.txt
   counterpart conform http://localhost:8080 openapi.yaml
   counterpart conform http://localhost:8080 openapi.yaml --all --dry-run
   counterpart conform http://localhost:8080/v1 openapi.yaml --all --value petId=7
@@ -82,8 +85,9 @@ const ORDER: &str = "the server URL must come first: `counterpart conform URL DO
 pub(crate) struct Conform {
     /// The server's base URL. If it has no path, the path from `servers` is tried.
     ///
-    /// The hosts in `servers` are never used.
-    pub(crate) url: String,
+    /// The hosts in `servers` are never used. With `--response`, there's no URL.
+    #[arg(required_unless_present = "response")]
+    pub(crate) url: Option<String>,
     /// An OpenAPI 3 or Swagger 2.0 document, or a proto file or directory (to test its REST API).
     /// Accepts a path, a URL, a git `REVISION:PATH`, or `-` for stdin [default: the project's
     /// contract, or the one that matches `--only`]
@@ -122,20 +126,24 @@ pub(crate) struct Conform {
     /// configured for the document's crate]
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
-    /// Write an overlay that adds the server's actual behavior to the document. If the file is also
-    /// the crate's last overlay, or the last `--overlay`, append to it.
+    /// Write an overlay that adds the server's actual behavior to the document. Append to the file
+    /// if `conform` wrote it, or if it's the crate's last overlay or the last `--overlay`.
     ///
-    /// Other non-empty files are never overwritten. The report only lists what was repaired, what
-    /// wasn't (such as a string that's too long or a schema defined in another file), and the
+    /// Other non-empty files are never overwritten. The report only lists what was repaired, what a
+    /// tolerant client reads anyway, what wasn't repaired (such as a schema in another file), and the
     /// operations that never succeeded. The exit code is 1 unless the last two lists are empty.
-    ///
-    /// If you only select writes and don't pass `--all`, a `GET` that returns the same schema is
-    /// called instead.
     ///
     /// For Swagger 2.0, the overlay uses `content` for media types missing from `produces`, and
     /// `anyOf` for unions. Other tools may reject these keywords.
     #[arg(long, value_name = "FILE", conflicts_with = "accept")]
     pub(crate) write_overlay: Option<PathBuf>,
+    /// Repair the operation that `--only` names from this saved response, and send nothing.
+    ///
+    /// The file has what `curl -i` prints or a client's `Error::save_response` writes, or a bare
+    /// JSON body for the operation's only success. Pass `-` for stdin.
+    #[arg(long, value_name = "FILE", requires_all = ["write_overlay", "only"])]
+    #[arg(conflicts_with_all = ["all", "value", "overwrite", "skip"])]
+    pub(crate) response: Option<PathBuf>,
     /// Also call operations that may modify data. Only use this on a server whose data you can
     /// restore.
     #[arg(long)]
@@ -157,7 +165,7 @@ pub(crate) struct Conform {
     /// ID. Can be repeated.
     ///
     /// `--value petId=7` sets a parameter, a property or a query string API key.
-    /// `--value auto_init=true` adds a boolean to every body that declares it.
+    /// A boolean, or a JSON object or array, is added to every body that declares it.
     ///
     /// With `--write-overlay`, a name can have several values. The tests then run once with each
     /// name's first value, once with its second, and so on, each time with the full `--time`.
@@ -264,6 +272,18 @@ pub(crate) struct Conform {
     format: Format,
 }
 
+impl Conform {
+    fn server(&self) -> &str {
+        self.url.as_deref().unwrap_or_default()
+    }
+
+    /// The document that the user has named. With `--response`, it takes the place of the URL.
+    fn named_document(&self) -> Option<PathBuf> {
+        let first = self.url.as_ref().filter(|_| self.response.is_some());
+        first.map(PathBuf::from).or_else(|| self.document.clone())
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
     /// Human-readable text, with one entry per cause
@@ -336,7 +356,7 @@ fn read(
     // The client that fetches a document decompresses nothing.
     let mut headers = headers.to_vec();
     headers.retain(|(name, _)| !name.eq_ignore_ascii_case("accept-encoding"));
-    let credentials = remote::Credentials { server: &arguments.url, headers: &headers };
+    let credentials = remote::Credentials { server: arguments.server(), headers: &headers };
 
     let documents = document.map_or_default(std::slice::from_ref);
     let inputs = Inputs { documents, include: &arguments.include, overlay: &arguments.overlay };
@@ -350,8 +370,12 @@ fn read(
     };
     let mut source = Source::find(location)?;
     // New actions go last, so they have to build on the client's overlays.
-    if arguments.write_overlay.is_some() {
+    if let Some(path) = &arguments.write_overlay {
         source.apply_client_overlays();
+        let overlays = &mut source.files.overlays;
+        if Overlay::has_written(path) && !overlays.iter().any(|one| is_same_file(one, path)) {
+            overlays.push(path.clone());
+        }
     }
     source::print_note(&[&source]);
     let loaded = source.load()?;
@@ -370,26 +394,29 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     if let Some(file) = &arguments.pages {
         return pages::run(arguments, file, headers);
     }
-    let path = arguments.document.as_ref();
-    if Path::new(&arguments.url).is_file() && !path.is_some_and(|path| path.exists()) {
+    if arguments.response.is_some() && arguments.document.is_some() {
+        return Err("`--response` sends no request; remove the server's URL".to_owned());
+    }
+    let path = arguments.named_document();
+    let path = path.as_ref();
+    if Path::new(arguments.server()).is_file() && !path.is_some_and(|path| path.exists()) {
         return Err(ORDER.to_owned());
     }
     let owner = document_choice::owner_of_selection(arguments)?;
     let (loaded, source) = read(arguments, path, owner.as_ref(), &headers).map_err(|error| {
-        let is_swapped = path.is_some_and(|path| has_swapped_urls(&arguments.url, path));
+        let is_swapped = path.is_some_and(|path| has_swapped_urls(arguments.server(), path));
         if is_swapped { format!("{error}\n{ORDER}") } else { error }
     })?;
     let former_contracts = arguments.accept.as_ref().map(|_| loaded.former_contracts());
     let (document, hints) = Document::from_loaded(loaded);
-    remote::install_tls_provider();
-    let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let selection = select_operations(arguments, &source, (&document, &hints))?;
     if let Some(path) = &arguments.write_overlay {
-        let repair = Repair { arguments, source: &source, client: &client, path };
-        return repair.run(&Subject { document, hints, selection });
+        let repair = Repair { arguments, source: &source, path };
+        return repair.run(Subject { document, hints, selection }, headers);
     }
 
+    let client = client(arguments, headers)?;
     let plan = plan(arguments, &document, options(arguments, &document)?)?;
     let plan = plan.select(selection.clone()).hints(hints);
     if arguments.dry_run {
@@ -419,6 +446,11 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         eprintln!("pass `--all` to also call operations that may modify data");
     }
     Ok(if code == 0 { ExitStatus::Success } else { ExitStatus::Failure })
+}
+
+fn client(arguments: &Conform, headers: Vec<(String, String)>) -> Result<Client, String> {
+    remote::install_tls_provider();
+    Client::new(arguments.server(), headers, Duration::from_secs(arguments.timeout))
 }
 
 fn title(contract: &Contract) -> String {
@@ -495,12 +527,34 @@ fn named_values(arguments: &Conform, document: &Document) -> Result<NamedValues,
     let expected = "invalid `--value`: expected `NAME=VALUE`, such as `petId=7`";
     let mut values = NamedValues::new();
     for (name, value) in pairs(&arguments.value, '=', expected)? {
+        check_json(&document.contract, &name, &value)?;
         values.entry(name).or_default().push(value);
     }
     for name in values.keys().filter(|name| !is_declared(&document.contract, name)) {
         eprintln!("warning: `--value` has no effect: no parameter or property is named `{name}`");
     }
     Ok(values)
+}
+
+/// Refuses a JSON object or array that no parameter or property of its name takes, since the run
+/// would send something else.
+fn check_json(contract: &Contract, name: &str, text: &str) -> Result<(), String> {
+    let parameters = contract.operations.iter().flat_map(|operation| &operation.parameters);
+    let members = contract.types.all_members().map(|member| (&member.name, &member.ty));
+    let named = parameters.map(|one| (&one.name, &one.ty)).chain(members);
+    let types: Vec<_> = named.filter(|(own, _)| own.wire == name).map(|(_, ty)| ty).collect();
+
+    let validator = Validator::new(&contract.types, Side::Request);
+    let is_taken = types.iter().any(|ty| validator.check(ty, &text.into()).is_ok());
+    let Some(first) = types.first().filter(|_| text.starts_with(['{', '[']) && !is_taken) else {
+        return Ok(());
+    };
+    let refusal = |reason: String| format!("invalid `--value` for `{}`: {reason}", escape(name));
+    let value = serde_json::from_str(text).map_err(|error| refusal(error.to_string()))?;
+    if types.iter().any(|ty| validator.check(ty, &value).is_ok()) {
+        return Ok(());
+    }
+    validator.check(first, &value).map_err(|violation| refusal(violation.to_string()))
 }
 
 fn plan(arguments: &Conform, document: &Document, options: Options) -> Result<Plan, String> {

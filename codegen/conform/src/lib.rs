@@ -43,7 +43,7 @@
 //!   or one of the declared alternatives.
 //! - A new resource cannot be read, or a deleted one can. It is only a warning if a `PUT` without a
 //!   body got no 201, the body has changed since the removal, or every id can be read.
-//! - No request of the run succeeds, or no operation accepts the given credentials. If no request
+//! - No request of the run succeeds, or every secured operation denies access. If no request
 //!   to one operation succeeds, that is a warning.
 //! - An undeclared path or method causes status 500. If such a request succeeds, or a 405 lacks
 //!   `Allow`, that is a warning.

@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
-use counterpart_model::{Contract, Method, Operation, Served, Type, TypeId, wildcard};
-use counterpart_values::resources::{is_reading, item_paths, json_response, template, title};
+use counterpart_model::{Operation, Served, wildcard};
+use counterpart_values::resources::{is_reading, template, title};
 
 use crate::document::Document;
 use crate::hints::Hints;
-use crate::names::is_destructive_read;
 use crate::overlay::MovedOperation;
 
 /// The operations that a run may request, for [`Plan::select`](crate::http::Plan::select). The default
@@ -101,37 +100,6 @@ impl Selection {
         let writes = tested.contract.operations.iter().filter(|one| !is_reading(one));
         let removed = writes.map(title).filter(|title| !kept.contains(&route(title)));
         removed.filter(|title| self.excluded.insert(title.clone())).collect()
-    }
-
-    /// If only writes are selected, adds a `GET` for each that returns the same schema and is in
-    /// `allowed`. Returns the titles of each such write and its `GET`.
-    pub fn add_reads_for_writes(
-        &mut self,
-        contract: &Contract,
-        allowed: &Self,
-    ) -> Vec<(String, String)> {
-        let selected: Vec<_> =
-            contract.operations.iter().filter(|one| self.contains(one)).collect();
-        if selected.iter().any(|one| is_reading(one)) {
-            return Vec::new();
-        }
-
-        let mut pairs = Vec::new();
-        for write in selected {
-            let Some(schema) = returned_schema(write) else { continue };
-            let reads = contract.operations.iter().filter(|one| {
-                one.method == Method::Get
-                    && allowed.contains(one)
-                    && !is_destructive_read(one)
-                    && returned_schema(one) == Some(schema)
-            });
-            // The user's values are most likely to fit the write's own path.
-            let distance =
-                |read: &&Operation| (read.path.text != write.path.text, item_paths(read).len());
-            pairs.extend(reads.min_by_key(distance).map(|read| (title(write), title(read))));
-        }
-        self.excluded.retain(|title| pairs.iter().all(|(_, read)| read != title));
-        pairs
     }
 
     /// The same operations, in the document whose paths an overlay has corrected.
@@ -273,15 +241,6 @@ fn entries((document, hints): (&Document, &Hints)) -> Vec<Entry> {
         names: with_tags(&operation.names, &operation.tags),
     });
     read.chain(unread).collect()
-}
-
-/// The named schema of a successful response, or of its items.
-fn returned_schema(operation: &Operation) -> Option<TypeId> {
-    let ty = match json_response(operation)? {
-        Type::Array(array) => &array.items,
-        other => other,
-    };
-    ty.definition_id()
 }
 
 /// A title without the names of its path parameters, which don't affect requests.

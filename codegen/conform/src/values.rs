@@ -323,7 +323,9 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
         let is_first_password =
             part.name == "password" && self.resources.kinds.is_creator(self.operation);
         if is_first_password
-            || self.named(part.name, &member.ty).is_some_and(|value| value.is_boolean())
+            || self
+                .named(part.name, &member.ty)
+                .is_some_and(|value| value.is_boolean() || is_structured(&value))
         {
             return true;
         }
@@ -352,7 +354,9 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
     }
 
     fn property(&mut self, member: &Member, part: Part<'_>) -> Option<Literal> {
-        self.example(part.name, &member.ty, &member.origin)
+        self.named(part.name, &member.ty)
+            .filter(is_structured)
+            .or_else(|| self.example(part.name, &member.ty, &member.origin))
             .map(literal)
             .or_else(|| self.value(&member.ty, part))
     }
@@ -397,4 +401,8 @@ pub(crate) fn collect_leaves<'t>(
             }
         }
     }
+}
+
+fn is_structured(value: &Value) -> bool {
+    value.is_object() || value.is_array()
 }

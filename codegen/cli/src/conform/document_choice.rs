@@ -11,7 +11,7 @@ use crate::source::{Command, Location, Source};
 /// The crate whose document has the selected operations. Returns `None` if there's no choice to
 /// make, or nothing to make it by.
 pub(super) fn owner_of_selection(arguments: &Conform) -> Result<Option<Owner>, String> {
-    if arguments.document.is_some() || arguments.only.is_empty() {
+    if arguments.named_document().is_some() || arguments.only.is_empty() {
         return Ok(None);
     }
     let mut owners = owners_of_contracts(arguments.format.of_diagnostics())?;

@@ -1,10 +1,9 @@
 //! `counterpart conform --pages`: checks the rules for pages of a crate against a running server.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use counterpart_build::config::{Owner, SavedPages};
-use counterpart_conform::http::{Client, Document, PageCheck, Report};
+use counterpart_conform::http::{Document, PageCheck, Report};
 use counterpart_diagnostic::render::escape;
 
 use super::{Conform, Format, options, read, select_operations};
@@ -41,8 +40,7 @@ pub(super) fn run(
     let check = PageCheck::new(options(arguments, &document)?).select(selection).hints(hints);
     let check = if saved.is_tolerant() { check.tolerant() } else { check };
 
-    remote::install_tls_provider();
-    let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
+    let client = super::client(arguments, headers)?;
     let title = format!("{} {}", document.contract.title, document.contract.version.text);
     eprintln!("checking pagination for {} at {}", escape(&title), client.base());
 

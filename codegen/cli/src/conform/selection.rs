@@ -25,17 +25,6 @@ pub(super) fn select_operations(
     let only = only_patterns(&arguments.only, source, tested.0, is_known);
     let mut selection = Selection::across_overlays(tested, other, &only, &skip)?;
 
-    if arguments.write_overlay.is_some() && !arguments.all {
-        let allowed = Selection::across_overlays(tested, other, &[], &skip)?;
-        for (write, read) in selection.add_reads_for_writes(&tested.0.contract, &allowed) {
-            eprintln!(
-                "note: calling `{}` instead of `{}`, since it returns the same schema",
-                escape(&read),
-                escape(&write)
-            );
-        }
-    }
-
     if arguments.all && !source.omitted_overlays.is_empty() {
         let withheld = selection.withhold_removed_writes(tested.0, other.0);
         if !withheld.is_empty() {

@@ -64,6 +64,10 @@ impl Actions {
         self.omissions.insert(format!("{difference}, but {reason}"));
     }
 
+    pub(super) fn tolerate(&mut self, difference: &str) {
+        self.harmless.insert(format!("{difference}, which a tolerant client reads"));
+    }
+
     /// Returns false, and records the omission, if no action can change a value.
     pub(super) fn can_reach(
         &mut self,

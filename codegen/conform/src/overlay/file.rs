@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_diagnostic::{Diagnostics, FileText, Sources};
 use counterpart_document::load::{Disk, Document, Files, Format, MAX_BYTES, Node, parse};
 use counterpart_model::Literal;
 
@@ -90,6 +90,10 @@ impl OutputFile {
         };
         Ok(format!("{HEAD}{list}"))
     }
+}
+
+pub(super) fn has_own_head(path: &Path) -> bool {
+    FileText::read(path).is_ok_and(|text| text.lines().next() == HEAD.lines().next())
 }
 
 fn is_copy(action: &Literal) -> bool {

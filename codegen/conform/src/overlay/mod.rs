@@ -1,11 +1,12 @@
 //! Turns what a server has done into an OpenAPI Overlay that corrects its document.
 //!
 //! This file reduces each response to its differences from the document as it arrives, and keeps no
-//! body. It ignores 5xx responses, and lists the mismatches that have no repair, such as a success
-//! whose body reports a failure. These files repair the rest:
+//! body. A response comes from a run, or from a file through `saved`. 5xx responses are ignored, and
+//! `remainder` lists the mismatches that have no repair. These files repair the rest:
 //!
 //! - `responses` adds undeclared statuses, and the undeclared bodies and media types of errors.
 //!   `shape` infers an error body's schema, and `error_schemas` names it, as in `ObservedNotFound`.
+//! - `media_types` adds the undeclared media types of successes.
 //! - `unions` turns an error's schema into a union if the server also sends a different JSON type.
 //! - `envelopes` replaces the schema if a body is wrapped in another object, or is a list instead
 //!   of an object or the reverse. `layout` detects those cases.
@@ -31,9 +32,12 @@ mod error_schemas;
 mod file;
 mod keywords;
 mod layout;
+mod media_types;
 mod page;
 mod redirects;
+mod remainder;
 mod responses;
+mod saved;
 mod schemas;
 mod sent;
 mod shape;
@@ -55,7 +59,6 @@ use counterpart::client::reports_failure;
 use counterpart_document::load::{Identity, Node};
 use counterpart_model::{Contract, Operation, Status};
 use counterpart_openapi::node_at;
-use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 use serde_json::Value;
 
@@ -71,9 +74,11 @@ use error_schemas::ErrorSchemas;
 use file::OutputFile;
 use keywords::refuses_type_of;
 use layout::Layout;
+use media_types::MediaTypes;
 use page::PageLists;
 pub use redirects::MovedOperation;
 use redirects::Redirects;
+use remainder::Remainder;
 use responses::Cases;
 use schemas::Deviations;
 use sent::SentValues;
@@ -138,8 +143,8 @@ struct Observations {
     envelopes: Envelopes,
     unions: Unions,
     redirects: Redirects,
-    /// The differences for which there is no kind of action.
-    others: BTreeSet<String>,
+    media_types: MediaTypes,
+    remainder: Remainder,
     /// A sentence for each success that reports a failure, and doesn't match its schema.
     failures: BTreeSet<String>,
     sent: SentValues,
@@ -156,6 +161,8 @@ pub(crate) struct Observation<'o> {
     pub(crate) url: &'o str,
     /// True for a valid request to an operation that hasn't succeeded yet.
     pub(crate) is_first_attempt: bool,
+    /// True if the user has supplied the response, without most of its headers.
+    pub(crate) is_saved: bool,
     pub(crate) response: &'o Response,
     pub(crate) comparison: &'o Comparison<'o>,
     pub(crate) misfit: Option<&'o Misfit>,
@@ -184,6 +191,11 @@ impl Overlay {
         Ok(Self { file, original, observations: Arc::default() })
     }
 
+    /// Returns true if a file is the result of [`write`](Self::write).
+    pub fn has_written(path: &Path) -> bool {
+        file::has_own_head(path)
+    }
+
     /// Writes the actions for all responses so far. Call it once, after the run.
     ///
     /// If nothing has succeeded or moved, no file is created.
@@ -198,10 +210,9 @@ impl Overlay {
         observations.deviations.describe(&source, &mut actions);
         observations.unions.describe(&source, &observations.deviations, &mut schemas, &mut actions);
         observations.envelopes.describe(&source, &mut actions);
+        observations.media_types.describe(&source, &mut actions);
         let moved = observations.redirects.describe(&source, &mut actions);
-        for difference in &observations.others {
-            actions.omit(difference, "this kind of mismatch can't be fixed automatically");
-        }
+        observations.remainder.describe(&mut actions);
         for failure in &observations.failures {
             actions.omit(failure, "a repair would make that a success");
         }
@@ -241,7 +252,12 @@ impl Overlay {
             return;
         };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
-        observations.add(&source, operation, observation);
+        let mut add =
+            |observation: &Observation<'_>| observations.add(&source, operation, observation);
+        match media_types::relabeled(observation) {
+            Some(response) => observation.as_if(&response, add),
+            None => add(observation),
+        }
     }
 }
 
@@ -268,11 +284,14 @@ impl Observations {
             }
             return;
         }
-        if response.status < 400 {
+        if response.status < 400 || observation.is_saved {
             self.repairable.insert(operation.identity());
         } else if !self.repairable.contains(&operation.identity()) {
             // A case can be dropped if no success follows, but a change to a shared schema can't.
             return self.cases.observe(operation, observation);
+        }
+        if self.media_types.observe(operation, observation) {
+            return;
         }
         // Declaring the status now would copy the schema without its repairs.
         if self.compare_as_declared(source, operation, observation).is_some_and(|count| count > 0) {
@@ -315,9 +334,7 @@ impl Observations {
             }
             deviations = self.walk(source, observation).run(schema, &body);
         }
-        for mismatch in &comparison.mismatches {
-            self.others.extend(other_difference(observation, &mismatch.key, deviations));
-        }
+        self.remainder.observe(observation, deviations);
     }
 
     /// Compares an undeclared 200 or 201 with the operation's only success, as which a tolerant
@@ -328,7 +345,7 @@ impl Observations {
         node: Node<'w>,
         observation: &Observation<'_>,
     ) -> Option<usize> {
-        let Observation { contract, validator, operation, response, comparison, .. } = *observation;
+        let Observation { operation, response, comparison, .. } = *observation;
         let [success] = &operation.responses[..] else { return None };
         let (Status::Exact(status @ (200 | 201)), 200 | 201, None) =
             (success.status, response.status, comparison.status)
@@ -336,13 +353,12 @@ impl Observations {
             return None;
         };
 
-        let response = &Response { status, ..response.clone() };
-        let comparison = &compare(contract, validator, operation, response);
-        let observation = &Observation { response, comparison, ..*observation };
-        let (schema, body) = declared_schema(source, node, observation).zip(response.json())?;
-        let is_other_body = find_misfit(contract, validator, operation, response).is_some()
-            || refuses_type_of(source, schema, &body);
-        (!is_other_body).then(|| self.walk(source, observation).run(schema, &body))
+        observation.as_if(&Response { status, ..response.clone() }, |observation| {
+            let (schema, body) = declared_schema(source, node, observation).zip(response.json())?;
+            let is_other_body =
+                observation.misfit.is_some() || refuses_type_of(source, schema, &body);
+            (!is_other_body).then(|| self.walk(source, observation).run(schema, &body))
+        })
     }
 
     /// Compares values with what a schema or its items refer to. Inline parts are skipped, since
@@ -382,48 +398,17 @@ impl Observations {
 }
 
 impl Observation<'_> {
+    /// Calls a function with the observation of another response to the same request.
+    fn as_if<T>(&self, response: &Response, function: impl FnOnce(&Observation<'_>) -> T) -> T {
+        let Self { contract, validator, operation, .. } = *self;
+        let comparison = &compare(contract, validator, operation, response);
+        let misfit = find_misfit(contract, validator, operation, response);
+        function(&Observation { response, comparison, misfit: misfit.as_ref(), ..*self })
+    }
+
     fn has_invalid_body(&self) -> bool {
         self.comparison.mismatches.iter().any(|one| matches!(*one.key, Key::InvalidBody(..)))
     }
-}
-
-/// A sentence about a mismatch that the other modules leave alone. `deviations` is the number of
-/// those that `walk` has found in the body.
-fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize) -> Option<String> {
-    let status = observation.response.status;
-    let detail = match key {
-        Key::InvalidBody(_, fault) => {
-            let is_usual = matches!(
-                *fault.rule,
-                Rule::Enum(_)
-                    | Rule::Required(_)
-                    | Rule::Type { .. }
-                    | Rule::Format(_)
-                    | Rule::Boolean { .. }
-                    | Rule::Integer { .. }
-            ) || is_beyond_format(&fault.rule);
-            if is_usual && deviations > 0 {
-                return None;
-            }
-            "a body that doesn't match its schema".to_owned()
-        }
-        Key::InvalidText(_) => "text that doesn't match its schema".to_owned(),
-        Key::MissingHeader { name, .. } => format!("no `{name}` header"),
-        Key::InvalidHeader { name, .. } => {
-            format!("a `{name}` header that doesn't match its schema")
-        }
-        Key::MediaType { .. } if status < 400 => "an undeclared media type".to_owned(),
-        Key::MediaType { .. } if observation.response.body.is_empty() => "no body".to_owned(),
-        _ => return None,
-    };
-    Some(format!("{} responds with {status} and {detail}", title(observation.operation)))
-}
-
-/// Returns true if a number exceeds the range of `int32` or `uint32`.
-fn is_beyond_format(rule: &Rule) -> bool {
-    let (Rule::Minimum(excess) | Rule::Maximum(excess)) = rule else { return false };
-    let limits = [i32::MIN.into(), i32::MAX.into(), i64::from(u32::MAX)];
-    excess.limit.parse().is_ok_and(|limit: i64| limits.contains(&limit))
 }
 
 fn declared_schema<'w>(

@@ -131,6 +131,6 @@ fn leads_to_other_spelling(observation: &Observation<'_>) -> bool {
     is_plain && is_as_declared && target.is_some_and(is_respelled)
 }
 
-fn other_spelling(path: &str) -> String {
+pub(super) fn other_spelling(path: &str) -> String {
     path.strip_suffix('/').map_or_else(|| format!("{path}/"), str::to_owned)
 }

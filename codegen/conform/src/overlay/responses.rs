@@ -398,7 +398,7 @@ pub(super) fn is_json(media_type: &str) -> bool {
     media_type.ends_with("/json") || media_type.ends_with("+json")
 }
 
-fn is_media_type(essence: &str) -> bool {
+pub(super) fn is_media_type(essence: &str) -> bool {
     let is_name = |name: &str| {
         (1..=64).contains(&name.len())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))

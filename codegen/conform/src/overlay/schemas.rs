@@ -37,6 +37,8 @@ pub(super) enum Kind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Remedy {
     Repair,
+    /// A tolerant client reads the value as it is.
+    Tolerate,
     /// With the reason, as a clause.
     Leave(&'static str),
 }
@@ -89,7 +91,9 @@ impl Deviations {
                 continue;
             }
             let difference = format!("{} responds {}", deviation.operation, kind.phrase(&texts));
-            if !actions.can_reach(source, schema, &difference) {
+            if kind != Kind::Type(Remedy::Tolerate)
+                && !actions.can_reach(source, schema, &difference)
+            {
                 continue;
             }
 
@@ -109,6 +113,9 @@ impl Deviations {
                     wrong_types::widen(&repair, &names, actions);
                 }
                 Kind::Undeclared(Remedy::Repair) => undeclared::declare(&repair, &texts, actions),
+                Kind::Type(Remedy::Tolerate) | Kind::Undeclared(Remedy::Tolerate) => {
+                    actions.tolerate(&format!("{difference} for `{}`", source.place(schema)));
+                }
                 Kind::Type(Remedy::Leave(reason)) | Kind::Undeclared(Remedy::Leave(reason)) => {
                     repair.omit(reason, actions);
                 }
@@ -122,7 +129,7 @@ impl Deviations {
         let prevails = |other: Kind| {
             matches!(
                 (kind, other),
-                (Kind::Type(Remedy::Leave(_)), Kind::Type(Remedy::Repair))
+                (Kind::Type(Remedy::Tolerate | Remedy::Leave(_)), Kind::Type(Remedy::Repair))
                     | (Kind::Undeclared(Remedy::Repair), Kind::Undeclared(Remedy::Leave(_)))
             )
         };

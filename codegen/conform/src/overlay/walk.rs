@@ -202,7 +202,7 @@ impl<'w> Walk<'_, 'w, '_> {
             // A client would read it as `Unrecognized`, which callers treat as an error.
             Remedy::Repair
         } else if wrong_types::is_tolerated(parts, at, &self.observation.response.body) {
-            Remedy::Leave("a tolerant client reads that")
+            Remedy::Tolerate
         } else {
             Remedy::Repair
         };

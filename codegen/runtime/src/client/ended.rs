@@ -2,8 +2,7 @@
 
 use super::closest::Mismatch;
 use super::error::{
-    Cause, DecodeFailure, Error, Report, StoredProblem, UndocumentedResponse,
-    overlay_for_untyped_json,
+    Cause, DecodeFailure, Error, Report, StoredProblem, UndocumentedResponse, overlay_for_events,
 };
 use super::incoming::{ExpectedResponses, Head, Incoming, Side};
 use super::reply::{RawResponse, Reply};
@@ -14,7 +13,7 @@ use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Operation};
 use crate::message::body::Body;
-use crate::message::{FieldTypeIds, InternalCause, Read, Response, Statuses};
+use crate::message::{InternalCause, Read, Statuses};
 use http::StatusCode;
 use std::any::TypeId;
 use std::pin::{Pin, pin};
@@ -148,7 +147,7 @@ impl EndedCall {
             Err(failure) => failure,
         };
 
-        let report = circumstances.report_failure(&failure, Q::Response::FIELD_TYPE_IDS);
+        let report = circumstances.report_failure(&failure);
         Err(Error::from_call(failure, report))
     }
 
@@ -170,7 +169,7 @@ impl EndedCall {
             }
             Err(Cause::Undocumented(other)) => (other.status, other.headers, other.body.into()),
             Err(failure) => {
-                let report = self.circumstances.report_failure(&failure, &[]);
+                let report = self.circumstances.report_failure(&failure);
                 return Err(Error::from_call(failure, report));
             }
         };
@@ -203,8 +202,7 @@ impl Circumstances {
         self.expected.covering(status.as_u16()).all(|one| one.spec.statuses == Statuses::Default)
     }
 
-    /// `field_types` are [those](Response::FIELD_TYPE_IDS) of the operation's successes.
-    fn report_failure(mut self, failure: &Cause, field_types: FieldTypeIds) -> Report {
+    fn report_failure(mut self, failure: &Cause) -> Report {
         let mismatch = match failure {
             Cause::Undocumented(response) if self.is_redirected_write(response.status) => {
                 Mismatch::Status
@@ -216,19 +214,7 @@ impl Circumstances {
             matches!(failure, Cause::Decode(failure) if self.is_bare_error(failure));
 
         let response = RawResponse::of_failure(failure);
-        let head = match &response {
-            Some(response) if response.body.is_empty() => None,
-            Some(response) => Some(Head::new(response.status, response.headers.clone())),
-            // An endless stream times out. Without a media type, it could be slow JSON.
-            None => self
-                .unfinished_head
-                .take()
-                .map(|head| *head)
-                .filter(|head| head.media_type().is_some()),
-        };
-        let overlay =
-            head.and_then(|head| overlay_for_untyped_json(&head, self.expected, field_types));
-
+        let overlay = self.unfinished_head.take().and_then(|head| overlay_for_events(&head));
         let mut report = self.report(response);
         report.mismatch = mismatch;
         report.is_bare_error = is_bare_error;

@@ -7,7 +7,7 @@ use std::fmt;
 
 /// The reason why a transport has no server.
 #[derive(Debug)]
-struct InvalidBase(String);
+pub(super) struct InvalidBase(pub(super) String);
 
 impl fmt::Display for InvalidBase {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -3,7 +3,7 @@
 
 use super::error::TransportError;
 use super::misconfiguration::invalid_base;
-use super::transport::{Transport, TransportFuture};
+use super::transport::{IDLE_TIMEOUT, Transport, TransportFuture};
 use crate::message::body::Body;
 use http::header::USER_AGENT;
 use http::uri::PathAndQuery;
@@ -45,8 +45,10 @@ impl PlainHttpTransport {
         let mut connector = HttpConnector::new();
         connector.set_connect_timeout(Some(CONNECT_TIMEOUT));
         connector.set_nodelay(true);
-        let client =
-            Client::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector);
+        let client = Client::builder(TokioExecutor::new())
+            .pool_timer(TokioTimer::new())
+            .pool_idle_timeout(IDLE_TIMEOUT)
+            .build(connector);
         Self { client, base: checked_base(&base.into()) }
     }
 }

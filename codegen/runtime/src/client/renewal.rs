@@ -2,14 +2,15 @@
 //!
 //! A token is renewed after nine tenths of its lifetime. One call waits for that while the others
 //! use the old token, and if the renewal fails, it uses the old token too. Without a valid token,
-//! all calls wait for the same renewal and share its outcome.
+//! all calls wait for the same renewal and share its outcome. A failure is also given to the calls
+//! that follow shortly, so the authorization server doesn't get a login for each of them.
 //!
 //! If calls ask for their own scopes, each set of scopes has such a token.
 
 use super::credential::OAuth2Flows;
 use super::detach::{DetachOnDrop, LoginLock};
-use super::error::TransportError;
-use super::login_refusal::Refusal;
+use super::error::{Cause, TransportError};
+use super::login_refusal::{self, FailedLogin};
 use super::token_source::AccessToken;
 use super::transport::Transport;
 use crate::clock::Instant;
@@ -70,8 +71,8 @@ struct State {
     /// The number of finished renewals, which tells a call whether one has finished while it was
     /// waiting.
     renewals: u64,
-    /// The error of the last renewal, if it failed.
-    failure: Option<BoxError>,
+    /// The error of the last renewal, if it failed, and the earliest time for another one.
+    failure: Option<(BoxError, Instant)>,
     /// The time at which a token was last discarded, unless a server has accepted one since.
     discarded_at: Option<Instant>,
 }
@@ -168,13 +169,14 @@ impl Renewable {
 }
 
 impl State {
-    /// The outcome of a renewal that has finished in the meantime.
+    /// The outcome of a renewal that has finished in the meantime, or has just failed.
     fn outcome_since(&self, earlier_renewals: u64) -> Option<Result<String, TransportError>> {
-        if self.renewals == earlier_renewals {
+        let is_paused = self.failure.as_ref().is_some_and(|(_, end)| Instant::now() < *end);
+        if self.renewals == earlier_renewals && !is_paused {
             return None;
         }
         match &self.failure {
-            Some(failure) => {
+            Some((failure, _)) => {
                 Some(self.valid_token().ok_or_else(|| TransportError::Token(copy(&**failure))))
             }
             None => self.token.as_ref().map(|kept| Ok(kept.text.clone())),
@@ -192,7 +194,7 @@ impl State {
                 Ok(self.token.insert(Kept::new(token)).text.clone())
             }
             Err(failure) => {
-                self.failure = Some(copy(&*failure));
+                self.failure = Some((copy(&*failure), Instant::now() + pause(&*failure)));
                 let Some(text) = self.valid_token() else {
                     return Err(TransportError::Token(failure));
                 };
@@ -238,6 +240,18 @@ impl Kept {
     }
 }
 
+/// Returns how long a failed login is given to later calls.
+fn pause(failure: &(dyn Error + 'static)) -> Duration {
+    let requested = login_refusal::retry_after(failure).unwrap_or_default();
+    requested.clamp(Duration::from_secs(1), Duration::from_mins(1))
+}
+
+/// Returns how long a retry has to wait, so that it doesn't get the same failed login.
+pub(super) fn pause_after(cause: &Cause) -> Option<Duration> {
+    let Cause::Transport(TransportError::Token(failure)) = cause else { return None };
+    Some(pause(&**failure))
+}
+
 /// An error for another call. Errors cannot be cloned in general, so it has only the messages of
 /// the original.
 fn copy(error: &(dyn Error + 'static)) -> BoxError {
@@ -245,8 +259,8 @@ fn copy(error: &(dyn Error + 'static)) -> BoxError {
     if let Some(error) = error.downcast_ref::<super::OAuth2Error>() {
         return Box::new(error.clone());
     }
-    if let Some(Refusal(error)) = error.downcast_ref() {
-        return Box::new(Refusal(copy(&**error)));
+    if let Some(FailedLogin(error, latest)) = error.downcast_ref() {
+        return Box::new(FailedLogin(copy(&**error), *latest));
     }
     Box::new(CopiedError { message: error.to_string(), source: error.source().map(copy) })
 }
@@ -319,13 +333,24 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn waiting_calls_share_a_failure_and_a_success() {
+    async fn waiting_and_following_calls_share_a_failure_and_a_success() {
         let (tokens, renewals) = failing_at(&[1]);
         for expected in ["failure 1", "t2"] {
             let outcomes = tokio::join!(get(&tokens), get(&tokens), get(&tokens));
             assert_eq!(<[String; 3]>::from(outcomes), [expected; 3]);
+            assert_eq!(get(&tokens).await, expected);
+            advance(Duration::from_secs(1)).await;
         }
         assert_eq!(renewals.load(Ordering::Relaxed), 2);
+    }
+
+    #[test]
+    fn a_failure_lasts_for_its_retry_after_of_up_to_a_minute() {
+        for (requested, expected) in [(None, 1), (Some(0), 1), (Some(7), 7), (Some(3600), 60)] {
+            let retry_after = requested.map(Duration::from_secs);
+            let latest = login_refusal::LatestRequest { is_refused: false, retry_after };
+            assert_eq!(pause(&FailedLogin("busy".into(), latest)).as_secs(), expected);
+        }
     }
 
     #[tokio::test(start_paused = true)]
@@ -343,6 +368,7 @@ mod tests {
         get(&tokens).await;
         tokens.discard("t1");
         assert_eq!(get(&tokens).await, "failure 2");
+        advance(Duration::from_secs(1)).await;
         assert_eq!(get(&tokens).await, "t3");
         tokens.discard("t1");
         assert_eq!(get(&tokens).await, "t3");

@@ -4,8 +4,12 @@ use super::error::Cause;
 use super::incoming::Incoming;
 use crate::message::show::{HeaderNames, Length};
 use bytes::Bytes;
+use http::header::{CONTENT_TYPE, LOCATION};
 use http::{HeaderMap, StatusCode};
 use std::fmt;
+use std::fs::File;
+use std::io::{self, Write as _};
+use std::path::Path;
 
 /// A successful response, including its status, headers and body. `Debug` output omits header
 /// values and the body.
@@ -78,6 +82,22 @@ impl RawResponse {
     pub(crate) fn of_failure(cause: &Cause) -> Option<Self> {
         let (status, headers, body) = cause.response()?;
         Some(Self { status, headers: headers.clone(), body: body.clone(), code: None })
+    }
+
+    /// Writes the response in the format of `curl -i`.
+    pub(crate) fn save(&self, path: &Path) -> io::Result<()> {
+        let mut head = format!("HTTP/1.1 {}\r\n", self.status).into_bytes();
+        for name in [CONTENT_TYPE, LOCATION] {
+            if let Some(value) = self.headers.get(&name) {
+                head.extend([name.as_str().as_bytes(), b": ", value.as_bytes(), b"\r\n"].concat());
+            }
+        }
+
+        let mut options = File::options();
+        #[cfg(unix)]
+        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+        let mut file = options.write(true).create(true).truncate(true).open(path)?;
+        file.write_all(&[&head[..], b"\r\n", &self.body].concat())
     }
 
     pub(crate) fn show(&self, output: &mut fmt::DebugStruct<'_, '_>) {

@@ -6,6 +6,7 @@ use super::error::{Cause, TransportError};
 use super::exchange::{Exchange, Timed, Timeouts};
 use super::incoming::{ExpectedResponses, Head, Incoming, Side};
 use super::outgoing::{Outgoing, header_field};
+use super::renewal::pause_after;
 use super::span::CallName;
 use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, idempotency_key, login_refusal, retry};
@@ -128,7 +129,7 @@ impl UnsentCall {
             let mut has_discarded_token = false;
             let outcome = if let Err(cause) = readiness {
                 *history = history.after(Attempt::unsent(&cause));
-                self.custom_delay = None;
+                self.custom_delay = pause_after(&cause);
                 Err(login_refusal::unmark(cause))
             } else {
                 let mut exchange = pin!(self.once(&self.client, outgoing.request()));
@@ -141,7 +142,7 @@ impl UnsentCall {
                 let mut attempt =
                     Attempt::new(&outcome, self.expected.problems, &repetition.statuses);
                 self.custom_delay = attempt.apply_hook(&outcome, repetition);
-                login_refusal::record(attempt);
+                login_refusal::record(attempt, &outcome);
                 *history = history.after(attempt.over(&*self.client.0.transport));
                 if outgoing.has_renewable_tokens() {
                     has_discarded_token = judge_tokens(outgoing, &outcome);

@@ -5,6 +5,12 @@ use crate::message::body::Body;
 use std::pin::Pin;
 use std::sync::Arc;
 
+/// How long a transport keeps an idle connection. Our servers close theirs after 30 seconds, and a
+/// request that crosses such a close has an unknown outcome.
+#[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
+#[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+pub(super) const IDLE_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(25);
+
 /// The response future returned by a transport.
 pub type TransportFuture<'t> =
     Pin<Box<dyn Future<Output = Result<http::Response<Body>, TransportError>> + Send + 't>>;

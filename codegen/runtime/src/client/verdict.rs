@@ -6,7 +6,7 @@
 
 use super::error::{Cause, TransportError};
 use super::incoming::{Incoming, Side};
-use super::login_refusal::Refusal;
+use super::login_refusal::FailedLogin;
 use super::repetition::Repetition;
 use super::retry::retry_after;
 use super::send::{Outcome, head};
@@ -125,7 +125,11 @@ impl Attempt {
     /// Judges an attempt that ended before it was sent, because it is invalid or got no token.
     pub(crate) fn unsent(cause: &Cause) -> Self {
         let prospect = match cause {
-            Cause::Transport(TransportError::Token(cause)) if cause.is::<Refusal>() => {
+            Cause::Transport(TransportError::Token(cause))
+                if cause
+                    .downcast_ref::<FailedLogin>()
+                    .is_some_and(|failed| failed.1.is_refused) =>
+            {
                 Prospect::Lasting
             }
             #[cfg(feature = "oauth2")]

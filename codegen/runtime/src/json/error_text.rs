@@ -91,6 +91,7 @@ pub(crate) fn characters(min: usize, max: usize) -> impl Display {
     from_fn(move |f| write!(f, "must hold {}", amount(min, max, ["character", "characters"])))
 }
 
+#[cfg(any(feature = "client", feature = "server"))]
 pub(crate) fn bytes(min: u64, max: u64) -> impl Display {
     let [min, max] = [min, max].map(|limit| usize::try_from(limit).unwrap_or(usize::MAX));
     from_fn(move |f| write!(f, "must hold {}", amount(min, max, ["byte", "bytes"])))

@@ -81,8 +81,8 @@ pub use parts::{Multipart, PartRule};
 pub use parts_draft::PartsDraft;
 pub use reader::Reader;
 pub use shape::{
-    Choice, CodedProblem, Effect, FieldTypeIds, ProblemStatus, Read, Request, RequestSpec,
-    Response, ResponseSpec, Retry, RetryWhen, Statuses, Write, WriteParts,
+    Choice, CodedProblem, Effect, ProblemStatus, Read, Request, RequestSpec, Response,
+    ResponseSpec, Retry, RetryWhen, Statuses, Write, WriteParts,
 };
 pub use show::{ShownVariant, show, show_passed};
 

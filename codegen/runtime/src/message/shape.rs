@@ -192,9 +192,6 @@ pub trait Request {
     fn check(_: &mut Reader<'_>) {}
 }
 
-/// See [`Response::FIELD_TYPE_IDS`].
-pub type FieldTypeIds = &'static [&'static [fn() -> std::any::TypeId]];
-
 /// A response or error type.
 pub trait Response {
     /// The descriptions of the responses, in the order of the variants.
@@ -202,8 +199,6 @@ pub trait Response {
     /// For each successful response, the Rust types of its [fields](ResponseSpec::fields), as they
     /// are written.
     const FIELD_TYPES: &'static [&'static [&'static str]] = &[];
-    /// The same types, in a form that's equal for a type and its aliases.
-    const FIELD_TYPE_IDS: FieldTypeIds = &[];
 
     /// The [`CodedProblem`] inside an error enum, if its variant has a code.
     fn coded_problem(_error: &Self) -> Option<&dyn std::any::Any> {

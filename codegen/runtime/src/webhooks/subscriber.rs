@@ -3,6 +3,9 @@
 use super::RawRequest;
 use crate::client::incoming::FromSubscriber;
 #[cfg(feature = "reqwest-no-tls")]
+#[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+use crate::client::{PublicTransport, resolving_publicly};
+#[cfg(feature = "reqwest-no-tls")]
 use crate::client::{ReqwestTransport, build_client};
 use crate::client::{Transport, TransportError, TransportFuture};
 use crate::message::body::Body;
@@ -24,7 +27,7 @@ type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 /// use counterpart::webhooks::Subscriber;
 /// # fn hmac(_: &str, _: &[u8]) -> String { String::new() }
 ///
-/// let subscriber = Subscriber::new("https://shop.example/hooks/?tenant=7")
+/// let subscriber = Subscriber::public("https://shop.example/hooks/?tenant=7")
 ///     .with_signature(|request| [("x-signature", hmac("secret", request.body()))]);
 /// ```
 ///
@@ -33,9 +36,6 @@ type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 ///
 /// If a webhook's only success response has no body, any 2xx status counts as that response. It
 /// must still arrive in full, with any headers that the document requires.
-///
-/// Requests can go to any host, including hosts on your internal network, so validate user-supplied
-/// URLs.
 #[derive(Clone)]
 pub struct Subscriber {
     /// `None` if the URL is invalid.
@@ -51,10 +51,21 @@ struct Destination {
 }
 
 impl Subscriber {
-    /// Creates a subscriber that sends requests like [`ReqwestTransport::new`], so it doesn't
-    /// follow redirects.
+    /// Creates a subscriber for a URL that a user has supplied. It only connects to public
+    /// addresses, which it checks after resolving the host, and it doesn't follow redirects.
+    ///
+    /// A proxy may have any address. It resolves names itself, so it has to do the filtering.
     #[cfg(feature = "reqwest-no-tls")]
-    pub fn new(url: &str) -> Self {
+    #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+    #[doc(alias = "new")]
+    pub fn public(url: &str) -> Self {
+        Self::connect(url, |origin| Arc::new(PublicTransport::new(origin)))
+    }
+
+    /// Creates a subscriber for a URL from your own configuration, which may be on your internal
+    /// network. It sends requests like [`ReqwestTransport::new`], so it doesn't follow redirects.
+    #[cfg(feature = "reqwest-no-tls")]
+    pub fn trusted(url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::new(origin)))
     }
 
@@ -98,25 +109,38 @@ impl Subscriber {
 /// ```
 /// use counterpart::webhooks::SubscriberPool;
 ///
-/// let pool = SubscriberPool::new(reqwest::Client::builder().https_only(true))?;
+/// let pool = SubscriberPool::public(reqwest::Client::builder().https_only(true))?;
 /// let subscriber = pool.subscriber("https://shop.example/hooks");
 /// # Ok::<(), reqwest::Error>(())
 /// ```
 #[cfg(feature = "reqwest-no-tls")]
 #[derive(Clone)]
-pub struct SubscriberPool(reqwest::Client);
+pub struct SubscriberPool {
+    client: reqwest::Client,
+    /// Adds the checks that the client can't make.
+    guard: fn(ReqwestTransport) -> Arc<dyn Transport>,
+}
 
 #[cfg(feature = "reqwest-no-tls")]
 impl SubscriberPool {
-    /// Builds the client like [`ReqwestTransport::with_builder`], so it doesn't follow redirects.
-    pub fn new(builder: reqwest::ClientBuilder) -> reqwest::Result<Self> {
-        build_client(builder).map(Self)
+    /// Creates a pool of [public](Subscriber::public) subscribers. It replaces the builder's DNS
+    /// resolver.
+    #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+    #[doc(alias = "new")]
+    pub fn public(builder: reqwest::ClientBuilder) -> reqwest::Result<Self> {
+        let client = build_client(resolving_publicly(builder))?;
+        Ok(Self { client, guard: |transport| Arc::new(PublicTransport(transport)) })
+    }
+
+    /// Creates a pool of [trusted](Subscriber::trusted) subscribers.
+    pub fn trusted(builder: reqwest::ClientBuilder) -> reqwest::Result<Self> {
+        Ok(Self { client: build_client(builder)?, guard: |transport| Arc::new(transport) })
     }
 
     /// Creates a subscriber for the given URL.
     pub fn subscriber(&self, url: &str) -> Subscriber {
         Subscriber::connect(url, |origin| {
-            Arc::new(ReqwestTransport::with_built_client(self.0.clone(), origin))
+            (self.guard)(ReqwestTransport::with_built_client(self.client.clone(), origin))
         })
     }
 }

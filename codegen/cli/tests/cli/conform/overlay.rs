@@ -64,11 +64,7 @@ fn a_run_with_the_overlay_of_a_failed_one_passes() {
     for (arguments, code, expected) in [
         ("--write-overlay observed.yaml", 0, "wrote 1 action to observed.yaml"),
         ("--write-overlay observed.yaml --overlay ./observed.yaml", 0, "wrote 0 actions"),
-        (
-            "--write-overlay observed.yaml",
-            2,
-            "delete it, or append to it by making it the last `overlay`",
-        ),
+        ("--write-overlay observed.yaml", 0, "wrote 0 actions"),
         ("--overlay observed.yaml", 0, ""),
         ("--write-overlay openapi.yaml", 2, "refusing to overwrite"),
     ] {
@@ -178,12 +174,12 @@ fn repair(root: &Path, arguments: &[&str], code: i32) -> String {
 }
 
 #[test]
-fn the_command_for_a_write_repairs_it_with_each_value_in_a_project_with_two_contracts() {
+fn a_run_uses_each_value_and_calls_no_write() {
     let root = backend("write-overlay-backend");
-    let arguments = ["--only=PUT /files/{name}", "--value=name=doc", "--value=name=dir"];
+    let arguments = ["--only=/files/{name}", "--value=name=doc", "--value=name=dir"];
     let printed = repair(&root, &arguments, 0);
     for expected in [
-        "calling `GET /files/{name}` instead of `PUT /files/{name}`",
+        "pass `--response`",
         "type array and object: `$.components.schemas.File.properties.content`",
         "type array and object: `$.paths['/files/{name}'].put.requestBody",
         "at the top of `files",
@@ -192,7 +188,7 @@ fn the_command_for_a_write_repairs_it_with_each_value_in_a_project_with_two_cont
     }
     assert!(!printed.contains("fail ") && !printed.contains("server error"), "{printed}");
 
-    let printed = repair(&root, &["--only=PUT /files/{name}", "--skip=GET /files/{name}"], 1);
+    let printed = repair(&root, &["--only=PUT /files/{name}"], 1);
     assert!(printed.contains("no operations were called"), "{printed}");
 }
 
@@ -250,7 +246,7 @@ components:
 }
 
 #[test]
-fn a_repair_fails_for_what_it_leaves_or_never_sees() {
+fn a_repair_fails_for_what_it_never_sees() {
     let root = backend("write-overlay-rest");
     let printed = repair(&root, &["files.yaml"], 1);
     let (_, rest) = printed.split_once("fail  never succeeded").expect(&printed);
@@ -258,8 +254,8 @@ fn a_repair_fails_for_what_it_leaves_or_never_sees() {
     assert!(!rest.contains("version"), "{printed}");
 
     let arguments = ["--only=GET /files/{name}", "--value=name=long", "--value=name=gone"];
-    let printed = repair(&root, &arguments, 1);
-    assert!(printed.contains("fail  not repaired\n        - GET /files/{name}"), "{printed}");
+    let printed = repair(&root, &arguments, 0);
+    assert!(printed.contains("needs no repair\n        - GET /files/{name}"), "{printed}");
     assert!(printed.contains("- GET /files/{name}, with value 2"), "{printed}");
 }
 

@@ -276,6 +276,7 @@ impl<'c> Session<'c> {
                 operation,
                 url: &format!("{}{}", self.sender.base(), sent.request.path),
                 is_first_attempt: probe.purpose == Purpose::Valid && !self.known.is_established(at),
+                is_saved: false,
                 response: &exchange.response,
                 comparison: &comparison,
                 misfit: misfit.as_ref(),

@@ -229,27 +229,30 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
     }
 }
 
-/// The failure of a run whose credentials are never accepted. The public operations would let
-/// it pass.
+/// The failure of a run in which no secured operation lets the caller in. The public operations
+/// would let it pass.
 pub(crate) fn refused_credentials(session: &Session<'_>) -> Option<Check> {
-    let needs_them = |at: &OperationIndex| {
-        let alternatives = &session.known.operation(*at).security.alternatives;
-        alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
-            && alternatives.iter().any(|one| {
-                session.known.schemes(one).iter().all(|scheme| is_given(session, scheme))
-            })
+    let alternatives = |at: &OperationIndex| &session.known.operation(*at).security.alternatives;
+    let mut secured = session.records.select(|at| {
+        !alternatives(&at).is_empty() && alternatives(&at).iter().all(|one| !one.schemes.is_empty())
+    });
+    let has_credentials = |at: &OperationIndex| {
+        let mut schemes = alternatives(at).iter().map(|one| session.known.schemes(one));
+        schemes.any(|all| all.iter().all(|scheme| is_given(session, scheme)))
     };
-    let statuses: Vec<&u16> = session
-        .records
-        .indices()
-        .filter(needs_them)
-        .flat_map(|at| session.records[at].reach.responses.keys())
-        .collect();
-    // Some frameworks respond with 403 to the requests without credentials.
+    let message = if secured.iter().any(has_credentials) {
+        secured.retain(has_credentials);
+        "the credentials were rejected by every operation that requires them; check that they're \
+         valid"
+    } else {
+        "every secured operation denied access; pass credentials with `--header`, or select the \
+         public operations with `--only`"
+    };
+
+    let mut statuses =
+        secured.iter().flat_map(|at| session.records[*at].reach.responses.keys()).peekable();
     let is_refused =
-        statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
-    let message = "the credentials were rejected by every operation that requires them; check \
-                   that they're valid";
+        statuses.peek().is_some() && statuses.all(|status| matches!(status, 401 | 403));
     (is_refused && session.plan.checks(Topic::Security))
         .then(|| check("run", Outcome::Fail, message.to_owned()))
 }

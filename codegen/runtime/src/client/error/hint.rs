@@ -1,33 +1,22 @@
 //! Likely mistakes in the setup of a client or in its document, which the server's response
 //! alone does not reveal.
 
-use super::report::origin;
 use crate::client::Client;
-use crate::client::closest::is_problem;
+use crate::client::closest::{has_label, is_problem};
 use crate::client::credential::WITHOUT_SCHEME;
 use crate::client::forwarding::FORWARDED;
-use crate::client::incoming::{Candidate, ExpectedResponses, Head, Side};
+use crate::client::incoming::Head;
 use crate::client::reply::RawResponse;
 use crate::client::server_message::one_line;
 use crate::client::span::CallName;
+use crate::json::Mode;
 use crate::json::decoding::failure::reports_failure;
-use crate::json::{Json, Mode};
-use crate::message::media::{essence, is_json};
-use crate::message::{FieldTypeIds, Format, Place, RequestSpec};
+use crate::message::RequestSpec;
 use http::HeaderMap;
-use http::header::{CONTENT_DISPOSITION, LOCATION};
-use std::any::TypeId;
+use http::header::LOCATION;
 
 /// The maximum number of characters that are shown of a redirect's target.
 const LONGEST_TARGET: usize = 200;
-
-/// What the command for a repair says about a call. It has none of the call's values.
-#[derive(Clone, Copy)]
-pub(super) struct RepairedCall<'a> {
-    pub(super) name: CallName,
-    /// From [`public_base_url`].
-    pub(super) base_url: Option<&'a str>,
-}
 
 /// Words for the end of an error's text.
 pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) -> Option<String> {
@@ -44,56 +33,30 @@ pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) 
     }
 }
 
-/// Names the overlay for a file or a stream that arrived in place of JSON without a schema, which
-/// is how frameworks describe a handler that they know nothing about. `field_types` are
-/// [those](crate::message::Response::FIELD_TYPE_IDS) of the operation's successes.
-pub(in crate::client) fn overlay_for_untyped_json(
-    head: &Head,
-    expected: ExpectedResponses,
-    field_types: FieldTypeIds,
-) -> Option<String> {
-    let Candidate { side, variant, spec, .. } =
-        expected.covering(head.status.as_u16()).min_by_key(Candidate::rank)?;
-    let body = spec.fields.iter().position(|field| field.place == Place::Body)?;
-    let is_untyped = side == Side::Response
-        && spec.media().iter().all(|media| matches!(media.format, Format::Json))
-        && field_types.get(variant)?.get(body)?() == TypeId::of::<Json>();
-
-    let label = essence(head.media_type().unwrap_or_default()).to_ascii_lowercase();
-    // This is more likely a proxy's sign-in page than a file.
-    let is_page = label == "text/html" && !head.headers.contains_key(CONTENT_DISPOSITION);
-    if !is_untyped || !head.status.is_success() || is_json(&label) || is_page {
-        return None;
-    }
-
-    let content = if label == "text/event-stream" { "text/event-stream" } else { "'*/*'" };
-    Some(format!(
-        "the document describes this response as untyped JSON, so if it's a file or a stream, use \
-         an overlay to replace its `content` with `{{ {content}: {{}} }}`"
-    ))
+/// Names the overlay for an endless stream of events that the client has taken for a whole body.
+pub(in crate::client) fn overlay_for_events(head: &Head) -> Option<String> {
+    (head.status.is_success() && has_label(head, &["text/event-stream"])).then(|| {
+        "the response is a stream of events, so use an overlay to replace its `content` with \
+         `{ text/event-stream: {} }`"
+            .to_owned()
+    })
 }
 
-/// The next step after a tolerant client has failed to decode a response. Only a success with JSON
-/// that reports no failure suggests a wrong document.
-pub(super) fn overlay_for_mismatch(
-    call: RepairedCall<'_>,
-    response: &RawResponse,
-) -> Option<String> {
+/// The next step after a tolerant client has failed to read a response. Only a success that's
+/// neither an error nor a web page suggests a wrong document.
+pub(super) fn overlay_for_mismatch(call: CallName, response: &RawResponse) -> Option<String> {
     let RawResponse { status, headers, body, .. } = response;
-    let is_result = status.is_success()
-        && Mode::Tolerant.scan(body).is_ok()
-        && !reports_failure(body)
-        && !is_problem(&Head::new(*status, headers.clone()));
+    let head = Head::new(*status, headers.clone());
+    let is_web_page = has_label(&head, &["text/html"]) && Mode::Tolerant.scan(body).is_err();
+    let is_result =
+        status.is_success() && !is_web_page && !reports_failure(body) && !is_problem(&head);
     is_result.then(|| repair_command(call))?
 }
 
 /// The next step after a redirect that only adds or removes the path's trailing slash.
-pub(super) fn overlay_for_redirect(
-    call: RepairedCall<'_>,
-    response: &RawResponse,
-) -> Option<String> {
+pub(super) fn overlay_for_redirect(call: CallName, response: &RawResponse) -> Option<String> {
     let location = response.headers.get(LOCATION)?.to_str().ok()?.split(['?', '#']).next()?;
-    let path = call.name.spec.path.split('?').next()?;
+    let path = call.spec.path.split('?').next()?;
     let mut found = location.trim_end_matches('/').rsplit('/');
     let has_path = path
         .trim_matches('/')
@@ -104,30 +67,18 @@ pub(super) fn overlay_for_redirect(
     (response.status.is_redirection() && is_respelled).then(|| repair_command(call))?
 }
 
-/// Each contract gets its own file, since a project may call several APIs. For a write, `conform`
-/// finds a `GET` that returns the same schema.
-fn repair_command(call: RepairedCall<'_>) -> Option<String> {
-    let CallName { contract, spec } = call.name;
-    let quoted = |text: &str| format!("'{}'", text.replace('\'', r"'\''"));
-    let server = call.base_url.map_or_else(|| "SERVER".to_owned(), quoted);
-    // A webhook has no path, and `conform` doesn't call it.
+/// Each contract gets its own file, since a project may call several APIs.
+fn repair_command(CallName { contract, spec }: CallName) -> Option<String> {
+    // A webhook has no path, and `conform` doesn't repair it.
     let path = spec.path.split('?').next().filter(|path| path.starts_with('/'))?;
-    let operation = quoted(&format!("{} {path}", spec.method));
+    let operation = format!("{} {path}", spec.method).replace('\'', r"'\''");
     let suffix = contract.map_or_default(|contract| format!("-{contract}"));
     let suffix = suffix.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-");
     Some(format!(
-        "to repair the document, run `counterpart conform {server} --write-overlay \
-         observed{suffix}.yaml --only {operation}`, with `--value` for parameters and `--header` \
-         for credentials"
+        "to repair the document, call `save_response(\"response.txt\")` on this error, and run \
+         `counterpart conform --write-overlay observed{suffix}.yaml --only '{operation}' \
+         --response response.txt`"
     ))
-}
-
-/// The base URL without a password, and with a placeholder for a path that may contain a key.
-pub(super) fn public_base_url(client: &Client) -> Option<String> {
-    let base = client.transport().base_url()?;
-    let path = base.path().trim_end_matches('/');
-    let path = if is_public(client, path) { path } else { "/BASE_PATH" };
-    Some(origin(client.transport())? + path)
 }
 
 fn is_public(client: &Client, base_path: &str) -> bool {

@@ -21,7 +21,7 @@ mod validation_message;
 
 pub(super) use bad_response::{DecodeFailure, UndocumentedResponse};
 pub(super) use cause::Cause;
-pub(super) use hint::overlay_for_untyped_json;
+pub(super) use hint::overlay_for_events;
 pub use problem::StoredProblem;
 pub(super) use report::Report;
 pub use transport_error::TransportError;
@@ -38,10 +38,11 @@ use bytes::Bytes;
 use counterpart_core::erasure;
 use http::{HeaderMap, StatusCode};
 use std::any::TypeId;
-use std::fmt;
 use std::marker::PhantomData;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
+use std::{fmt, io};
 
 /// The words in front of the violations of a request.
 const UNSENDABLE: &str = "the request cannot be sent";
@@ -207,6 +208,20 @@ impl<E> Error<E> {
     /// Returns the raw response body. It's empty if the problem exposes the body as a stream.
     pub fn body(&self) -> Option<&Bytes> {
         self.details.report.as_ref()?.body()
+    }
+
+    /// Saves the response to a file, from which `counterpart conform --response` repairs the
+    /// document.
+    ///
+    /// The file has the status, `Content-Type`, `Location` and the body, but no cookies or other
+    /// headers. The body may be private, so on Unix only its owner can read a new file.
+    ///
+    /// # Errors
+    ///
+    /// Fails if no complete response has arrived, or if the file can't be written.
+    pub fn save_response(&self, path: impl AsRef<Path>) -> io::Result<()> {
+        let response = self.details.report.as_ref().and_then(Report::response);
+        response.ok_or_else(|| io::Error::other("the call has no response"))?.save(path.as_ref())
     }
 
     /// Returns the server's error message for any response with a status of 400 or above,

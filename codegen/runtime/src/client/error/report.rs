@@ -1,8 +1,6 @@
 //! What is known about a failed call, and the text that says it.
 
-use super::hint::{
-    RepairedCall, hint, overlay_for_mismatch, overlay_for_redirect, public_base_url,
-};
+use super::hint::{hint, overlay_for_mismatch, overlay_for_redirect};
 use super::validation_message::ValidationMessage;
 use super::{Cause, DecodeFailure, TransportError, UNSENDABLE};
 use crate::client::closest::Mismatch;
@@ -34,8 +32,6 @@ pub(crate) struct Report {
     validation_message: Option<ValidationMessage>,
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
-    /// Only set for a response that may call for a repair of the document.
-    base_url: Option<String>,
     internal_cause: Option<InternalCause>,
     pub(in crate::client) hints: Vec<String>,
     /// Only used if the response is undocumented.
@@ -64,8 +60,6 @@ impl Report {
                 .filter(|message| !repeats_status(&message.text, response.status))
         });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
-        let may_be_repaired = response.as_ref().is_some_and(|one| one.status.as_u16() < 400);
-        let base_url = if may_be_repaired { public_base_url(client) } else { None };
         let verdict = history.verdict(idempotence);
         Self {
             name,
@@ -74,7 +68,6 @@ impl Report {
             secret_properties,
             validation_message,
             origin,
-            base_url,
             internal_cause: None,
             hints: Vec::new(),
             mismatch: Mismatch::Label,
@@ -95,6 +88,10 @@ impl Report {
     /// Adds what a server in this process has logged, so that a failing test shows the cause.
     pub(crate) fn with_internal_cause(self, internal_cause: Option<InternalCause>) -> Self {
         Self { internal_cause, ..self }
+    }
+
+    pub(super) fn response(&self) -> Option<&RawResponse> {
+        self.response.as_ref()
     }
 
     pub(crate) fn status(&self) -> Option<StatusCode> {
@@ -161,16 +158,12 @@ impl Report {
     fn repair(&self, cause: &Cause) -> Option<String> {
         let is_mismatch = match cause {
             Cause::Decode(failure) => matches!(failure.error, Some(DecodeError::Invalid(_))),
-            Cause::Undocumented(_) => matches!(self.mismatch, Mismatch::Content(_)),
+            Cause::Undocumented(_) => true,
             _ => false,
         };
         let response = self.response.as_ref().filter(|_| self.is_tolerant)?;
-        let call = RepairedCall { name: self.name, base_url: self.base_url.as_deref() };
-        if is_mismatch {
-            overlay_for_mismatch(call, response)
-        } else {
-            overlay_for_redirect(call, response)
-        }
+        overlay_for_redirect(self.name, response)
+            .or_else(|| overlay_for_mismatch(self.name, response).filter(|_| is_mismatch))
     }
 
     /// Quotes the server, without repeating the status or a message.
@@ -228,7 +221,7 @@ impl Report {
 }
 
 /// Every other part of the base URL can contain a password or a key.
-pub(super) fn origin(transport: &dyn Transport) -> Option<String> {
+fn origin(transport: &dyn Transport) -> Option<String> {
     let url = transport.base_url()?;
     let port = url.port_u16().map_or_default(|port| format!(":{port}"));
     Some(format!("{}://{}{port}", url.scheme_str()?, url.host()?))

@@ -45,8 +45,7 @@ impl TransportError {
     /// The delay that an authorization server has asked for.
     pub(crate) fn retry_after(&self) -> Option<Duration> {
         match self {
-            #[cfg(feature = "oauth2")]
-            Self::Token(cause) => cause.downcast_ref::<crate::client::OAuth2Error>()?.retry_after(),
+            Self::Token(cause) => crate::client::login_refusal::retry_after(&**cause),
             _ => None,
         }
     }

@@ -8,6 +8,8 @@ mod gzip;
 mod middleware;
 #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
 mod native;
+#[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+pub(crate) mod public;
 
 #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
 use browser as platform;
@@ -22,7 +24,7 @@ use super::misconfiguration::invalid_base;
 use super::transport::{Destination, Transport, TransportFuture};
 use crate::message::body::Body;
 use crate::message::percent::{Plus, decode};
-use ::reqwest::Url;
+use ::reqwest::{ClientBuilder, Url};
 use base64::Engine;
 use http::HeaderValue;
 use http::header::AUTHORIZATION;
@@ -57,7 +59,8 @@ use std::sync::Arc;
 ///
 /// # Connection pooling
 ///
-/// A transport and its clones share one pool, which keeps idle connections for 90 seconds. If the
+/// A transport and its clones share one pool, which keeps idle connections for 25 seconds, or for
+/// 90 with reqwest's own builder. If the
 /// server closes them sooner, a call can fail with "connection closed before message completed",
 /// and a `POST` won't be retried. Set `pool_idle_timeout` on the reqwest builder to less than the
 /// server's keep-alive timeout, or disable reuse with `pool_max_idle_per_host(0)`.
@@ -149,10 +152,19 @@ impl ReqwestTransport {
     /// are only meant for this server. reqwest's own retries are disabled, because the contract
     /// determines which calls may be retried.
     pub fn new(base: impl Into<String>) -> Self {
-        Self {
-            server: base_url(&base.into())
-                .and_then(|base| Ok(Server::new(client_for(&base)?, Settings::Default, base))),
-        }
+        Self::with_defaults(&base.into(), |builder| builder)
+    }
+
+    fn with_defaults(base: &str, adjust: fn(ClientBuilder) -> ClientBuilder) -> Self {
+        let server = base_url(base).and_then(|base| {
+            let client =
+                build_client(adjust(platform::default_builder(&base))).map_err(|error| {
+                    let cause = error.source().map_or_default(|cause| format!(": {cause}"));
+                    format!("the HTTP client cannot be created{cause}")
+                })?;
+            Ok(Server::new(client, Settings::Default, base))
+        });
+        Self { server }
     }
 
     /// Like [`new`](Self::new), but with custom reqwest settings, such as a proxy or certificate
@@ -172,7 +184,7 @@ impl ReqwestTransport {
     /// Redirects and reqwest's own retries are always disabled. All other builder settings apply,
     /// including its `User-Agent` and connect timeout. Fails if the reqwest client can't be built.
     pub fn with_builder(
-        builder: ::reqwest::ClientBuilder,
+        builder: ClientBuilder,
         base: impl Into<String>,
     ) -> ::reqwest::Result<Self> {
         Ok(Self::with_built_client(build_client(builder)?, &base.into()))
@@ -219,13 +231,6 @@ fn login(base: &Url) -> Option<HeaderValue> {
     .ok()?;
     value.set_sensitive(true);
     Some(value)
-}
-
-fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
-    build_client(platform::default_builder(base)).map_err(|error| {
-        let cause = error.source().map_or_default(|cause| format!(": {cause}"));
-        format!("the HTTP client cannot be created{cause}")
-    })
 }
 
 impl Server {

@@ -2,6 +2,7 @@
 
 use super::{gzip, with_body};
 use crate::client::compressed::Decompressor;
+use crate::client::transport::IDLE_TIMEOUT;
 use crate::client::{TransportError, TransportFuture};
 use crate::message::body::{Body, LARGE};
 use crate::message::draft::has_any;
@@ -32,7 +33,10 @@ pub(super) fn page_url() -> Option<Url> {
 
 pub(super) fn default_builder(base: &Url) -> ClientBuilder {
     let agent = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
-    let builder = ::reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT);
+    let builder = ::reqwest::Client::builder()
+        .user_agent(agent)
+        .connect_timeout(CONNECT_TIMEOUT)
+        .pool_idle_timeout(IDLE_TIMEOUT);
     #[cfg(feature = "reqwest")]
     let builder =
         if uses_tls(base, &Matcher::from_system()) { builder } else { builder.tls_certs_only([]) };

@@ -253,7 +253,7 @@ impl<T, E: 'static> Step<'_, T, E> {
                 None if position.has_attempts_left() => Err(Reason::Deadline(error)),
                 None => Err(Reason::NoProgress(error)),
             },
-            None if !events.expects_done() => Ok(Self::Ended),
+            None => Ok(Self::Ended),
             _ => Err(Reason::NoId(error)),
         }
     }

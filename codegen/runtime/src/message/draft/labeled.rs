@@ -1,12 +1,12 @@
 //! Makes a body agree with the `charset` that its contract declares.
 //!
 //! Bodies are written in UTF-8. JSON and XML have escapes, which read the same in every
-//! charset that extends ASCII. Forms have none, so they're transcoded.
+//! charset that extends ASCII. Forms and text have none, so they're transcoded.
 
 use crate::message::media::parameter;
 use crate::message::percent::{self, Plus};
 use crate::message::{Format, charset};
-use encoding_rs::{Encoding, WINDOWS_1252};
+use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 use std::borrow::Cow;
 
 /// Returns the body to send, and its media type. If the charset can't represent the body, it stays
@@ -27,6 +27,7 @@ pub(super) fn fit(
 
     let fitted = match format {
         Format::Json => Some(charset::escape_json(text).into_bytes()),
+        Format::Text(_) => plain(text, label),
         Format::Form(_) => form(text, label, media_type).map(String::into_bytes),
         #[cfg(feature = "xml")]
         Format::Xml(_) => xml(text, label),
@@ -38,23 +39,38 @@ pub(super) fn fit(
     }
 }
 
-/// Returns the media type for a text body.
+/// Like [`fit`], for a text body.
 ///
 /// Without a `charset`, many recipients assume ISO-8859-1. ASCII is the same in UTF-8, and some
 /// servers accept only the media type of their contract, to the letter.
-pub(super) fn of_text(text: &str, media_type: &'static str) -> Cow<'static, str> {
-    if text.is_ascii() {
-        return media_type.into();
+pub(super) fn fit_text(text: String, media_type: &'static str) -> (Vec<u8>, Cow<'static, str>) {
+    if !text.is_ascii() && parameter(media_type, "charset").is_none() {
+        return (text.into_bytes(), format!("{media_type}; charset=utf-8").into());
     }
-    match parameter(media_type, "charset") {
-        None => format!("{media_type}; charset=utf-8").into(),
-        Some(label) if names_ascii(label) => media_type.replace(label, "utf-8").into(),
-        Some(_) => media_type.into(),
-    }
+    fit(text.into_bytes(), Format::text(), media_type)
 }
 
-fn names_ascii(label: &str) -> bool {
-    label.to_ascii_lowercase().contains("ascii")
+/// Transcodes a text.
+fn plain(text: &str, label: &str) -> Option<Vec<u8>> {
+    // A bare `utf-16` counts as little-endian, and needs a byte order mark.
+    let units = || {
+        label
+            .eq_ignore_ascii_case("utf-16")
+            .then_some(0xfeff)
+            .into_iter()
+            .chain(text.encode_utf16())
+    };
+    match Encoding::for_label(label.as_bytes()) {
+        // The library only reads these two.
+        Some(encoding) if encoding == UTF_16BE => {
+            Some(units().flat_map(u16::to_be_bytes).collect())
+        }
+        Some(encoding) if encoding == UTF_16LE => {
+            Some(units().flat_map(u16::to_le_bytes).collect())
+        }
+        Some(encoding) => encode(text, encoding, label),
+        None => text.is_ascii().then(|| text.into()),
+    }
 }
 
 /// Transcodes the escapes of a form.
@@ -69,7 +85,7 @@ fn form(text: &str, label: &str, media_type: &str) -> Option<String> {
         if length == 0 {
             transcoded.push_str(piece);
         } else {
-            for byte in encode(&percent::decode(piece, Plus::Space)?, label)? {
+            for byte in encode_extending_ascii(&percent::decode(piece, Plus::Space)?, label)? {
                 transcoded.push_str(&format!("%{byte:02X}"));
             }
         }
@@ -105,22 +121,24 @@ fn xml(text: &str, label: &str) -> Option<Vec<u8>> {
         let encoding = Encoding::for_label(label.as_bytes());
         return encoding.is_none_or(Encoding::is_ascii_compatible).then(|| escaped.into_bytes());
     }
-    encode(&escaped.replacen("UTF-8", label, 1), label)
+    encode_extending_ascii(&escaped.replacen("UTF-8", label, 1), label)
 }
 
-/// Returns `None` unless the charset extends ASCII and has all of the text's characters.
-fn encode(text: &str, label: &str) -> Option<Vec<u8>> {
-    let encoding =
-        Encoding::for_label(label.as_bytes()).filter(|encoding| encoding.is_ascii_compatible())?;
-    // The library treats ASCII and ISO-8859-1 as Windows-1252, which has more characters.
-    let is_subset = encoding == WINDOWS_1252 && !label.contains("1252");
-    let last = if names_ascii(label) { '\u{7f}' } else { '\u{ff}' };
-    if is_subset && text.chars().any(|character| character > last) {
-        return None;
-    }
+/// Like [`encode`], for the formats whose syntax is ASCII.
+fn encode_extending_ascii(text: &str, label: &str) -> Option<Vec<u8>> {
+    let encoding = Encoding::for_label(label.as_bytes());
+    encode(text, encoding.filter(|encoding| encoding.is_ascii_compatible())?, label)
+}
 
-    let (bytes, _, has_replacements) = encoding.encode(text);
-    (!has_replacements).then(|| bytes.into_owned())
+/// Returns `None` unless the charset that a label names has all of the text's characters.
+fn encode(text: &str, encoding: &'static Encoding, label: &str) -> Option<Vec<u8>> {
+    let (bytes, used, has_replacements) = encoding.encode(text);
+    // The library treats ASCII and some ISO charsets as code pages, which have more characters.
+    let is_subset =
+        encoding.name().strip_prefix("windows-").is_some_and(|page| !label.contains(page));
+    let last_missing = if label.to_ascii_lowercase().contains("ascii") { 0xff } else { 0x9f };
+    let is_missing = is_subset && bytes.iter().any(|byte| (0x80..=last_missing).contains(byte));
+    (used == encoding && !has_replacements && !is_missing).then(|| bytes.into_owned())
 }
 
 #[cfg(test)]
@@ -134,13 +152,24 @@ mod tests {
     }
 
     #[test]
-    fn text_beyond_ascii_is_never_labeled_as_ascii() {
-        for (text, documented, expected) in [
-            ("a", "a/b; charset=US-ASCII", "a/b; charset=US-ASCII"),
-            ("ö", "a/b; charset=US-ASCII", "a/b; charset=utf-8"),
-            ("ö", "a/b; charset=latin1", "a/b; charset=latin1"),
+    fn text_is_in_the_charset_of_its_label() {
+        for (charset, text, expected) in [
+            ("ISO-8859-1", "Köln", Some(&b"K\xf6ln"[..])),
+            ("windows-1252", "5 €", Some(b"5 \x80")),
+            ("Shift_JIS", "あ", Some(b"\x82\xa0")),
+            ("UTF-16", "ö", Some(b"\xff\xfe\xf6\0")),
+            ("utf-16be", "ö", Some(b"\0\xf6")),
+            ("us-ascii", "a", Some(b"a")),
+            ("cp850", "a", Some(b"a")),
+            ("US-ASCII", "ö", None),
+            ("ISO-8859-1", "5 €", None),
+            ("ISO-8859-9", "5 €", None),
+            ("ISO-8859-1", "Łódź", None),
+            ("cp850", "Köln", None),
         ] {
-            assert_eq!(of_text(text, documented), expected);
+            let (bytes, label) = expected.map_or((text.as_bytes(), "utf-8"), |it| (it, charset));
+            let sent = fit_text(text.into(), format!("a/b; charset={charset}").leak());
+            assert_eq!(sent, (bytes.into(), format!("a/b; charset={label}").into()), "{charset}");
         }
     }
 

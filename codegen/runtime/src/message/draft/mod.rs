@@ -9,7 +9,7 @@ use super::media::{essence, parameter};
 use super::show::{HeaderNames, Length};
 use super::unrepresentable::null_properties;
 use super::write_style::{exploded, members, pairs, scalar};
-use super::{Format, Media, Parameter, Statuses, charset};
+use super::{Format, Media, Parameter, Statuses};
 use crate::json::encoding::written_into;
 use crate::json::{Encode, Kind, Tape, Value, Writer, error_text};
 use crate::message::body::Body;
@@ -194,14 +194,8 @@ impl Draft {
         if self.is_null_text && self.direction == Direction::Request {
             self.faults.push("the body is `null`, which text cannot represent".to_owned());
         }
-        let text = text.unwrap_or_default();
-        let media_type = labeled::of_text(&text, Media::new(media_type, Format::text()).written());
-        let bytes = charset::encode(text, &media_type).unwrap_or_else(|| {
-            self.faults.push(format!(
-                "the body contains a character that `{media_type}` cannot represent"
-            ));
-            Vec::new()
-        });
+        let media_type = Media::new(media_type, Format::text()).written();
+        let (bytes, media_type) = labeled::fit_text(text.unwrap_or_default(), media_type);
         self.set(media_type, Payload::Whole(bytes.into()));
     }
 

@@ -32,9 +32,8 @@ impl<T: Send + 'static> Events<T> {
     /// for a complete one. When the caller disconnects, `messages` is dropped.
     ///
     /// If your contract lists `[DONE]`, it's sent when `messages` ends without an error. It's
-    /// omitted if `messages` reads from an upstream's [`Events`], and they end without a `[DONE]`
-    /// that their contract lists. That isn't noticed if another task reads them, or if further
-    /// upstream events are chained or merged with them.
+    /// also omitted if `messages` filters out the error of an upstream's [`Events`] that end before
+    /// their listed `[DONE]`, unless another task reads them, or other events are merged with them.
     ///
     /// Open a gRPC stream with `ForwardOpeningDeadline::with_opening_deadline_from`, since
     /// `with_deadline_from` would end it at the handler's deadline.

@@ -44,8 +44,6 @@ macro_rules! responses {
             ),*];
             const FIELD_TYPES: &'static [&'static [&'static str]] =
                 &[$(&[$($(stringify!($field_type),)*)? $(stringify!($type),)?]),*];
-            const FIELD_TYPE_IDS: $crate::message::FieldTypeIds =
-                &[$(&[$($(::std::any::TypeId::of::<$field_type>,)*)? $(::std::any::TypeId::of::<$type>,)?]),*];
         }
         impl $crate::message::Write for $name {
             $crate::__inline_without_server! {

@@ -32,7 +32,7 @@ fn clients_show_neither_header_values_nor_more_of_a_url_than_its_origin() {
     check(&Client::new("http://shop.example").with_header("x-session", SECRET), "x-session");
 
     let builder = || super::harness::reqwest_builder().default_headers(headers());
-    check(&SubscriberPool::new(builder()).unwrap(), "SubscriberPool");
+    check(&SubscriberPool::trusted(builder()).unwrap(), "SubscriberPool");
     for rest in [
         "ada:s3cret@a.example",
         "s3cret@a.example",
@@ -42,7 +42,7 @@ fn clients_show_neither_header_values_nor_more_of_a_url_than_its_origin() {
     ] {
         let url = format!("http://{rest}");
         check(&ReqwestTransport::with_builder(builder(), &url).unwrap(), r#""http://a.example""#);
-        check(&Subscriber::new(&url), "Subscriber");
+        check(&Subscriber::trusted(&url), "Subscriber");
         check(&ReqwestTransport::new(rest), "not a valid base URL");
         check(&ReqwestTransport::new(format!("ftp://{rest}")), "not a valid base URL");
     }

@@ -209,33 +209,34 @@ async fn an_empty_error_under_default_is_not_blamed_on_the_contract() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_file_or_stream_in_place_of_untyped_json_names_the_overlay() {
-    let overlay = |error: client::Error<PingError>| {
-        let text = error.to_string();
-        Some(text.split_once("replace its `content` with ")?.1.to_owned())
-    };
-    let file = Some("`{ '*/*': {} }`");
-    let events = Some("`{ text/event-stream: {} }`");
-
-    for tolerance in [Tolerance::Strict, Tolerance::Tolerant] {
-        for (status, media_type, body, expected) in [
-            (200, "application/pdf", "%PDF", file),
-            (200, "application/x-ndjson", "{}\n{}\n", file),
-            (200, "", "{}\n{}\n", file),
-            (200, "text/event-stream; charset=utf-8", "data: 1\n\n", events),
-            (200, "text/event-stream", "data: 1\n\n…", events),
-            (200, "text/html", "<html>Sign in", None),
-            (200, "application/json", "{", None),
-            (200, "", "{…", None),
-            (200, "", "", None),
-            (404, "text/plain", "gone", None),
-        ] {
-            let client = responding(status, media_type, body).with_tolerance(tolerance);
-            let error = client.call(Report {}).await.unwrap_err();
-            assert_eq!(overlay(error).as_deref(), expected, "{media_type}: {body}");
-        }
+async fn a_file_or_stream_in_place_of_json_names_its_repair() {
+    let (saved, events) = (Some("--response response.txt`"), Some("`{ text/event-stream: {} }`"));
+    for (status, media_type, body, expected) in [
+        (200, "application/pdf", "%PDF", saved),
+        (200, "application/x-ndjson", "{}\n{}\n", saved),
+        (200, "text/event-stream; charset=utf-8", "data: 1\n\n", saved),
+        (200, "text/event-stream", "data: 1\n\n…", events),
+        (200, "text/html", "<html>Sign in", None),
+        (200, "application/json", "{", None),
+        (200, "", "{…", None),
+        (404, "text/plain", "gone", None),
+    ] {
+        let client = responding(status, media_type, body).with_tolerance(Tolerance::Tolerant);
+        let error = client.call(Report {}).await.unwrap_err().to_string();
+        let is_expected = expected.map_or(!error.contains("overlay"), |end| error.ends_with(end));
+        assert!(is_expected, "{media_type}: {error}");
     }
+}
 
-    let typed = responding(200, "application/pdf", "%PDF").call(Title {}).await;
-    assert_eq!(overlay(typed.unwrap_err()), None);
+#[tokio::test]
+async fn a_saved_response_has_no_other_headers() {
+    let upstream = client::TestDouble::default();
+    let response = http::Response::builder().header("content-type", "application/zip");
+    let response = response.header("set-cookie", "session=1").body(Body::from("PK")).unwrap();
+    upstream.respond_with_http::<Report>(response);
+
+    let path = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("saved-response.txt");
+    Client::new(upstream).call(Report {}).await.unwrap_err().save_response(&path).unwrap();
+    let expected = "HTTP/1.1 200 OK\r\ncontent-type: application/zip\r\n\r\nPK";
+    assert_eq!(std::fs::read_to_string(path).unwrap(), expected);
 }

@@ -139,7 +139,8 @@ async fn a_client_skips_foreign_events_and_can_resume() {
             "invalid",
             "invalid",
             r#"2 Some("7") Some(5000)"#,
-            "3 None Some(5000)"
+            "3 None Some(5000)",
+            "invalid"
         ]
     );
     assert_eq!(events.retry_delay(), Some(Duration::from_secs(5)));

@@ -177,8 +177,8 @@ async fn no_transport_follows_redirects() {
     let cases: [Connect; 5] = [
         &|url| Client::new(ReqwestTransport::new(url)),
         &|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()),
-        &|url| Client::new(Subscriber::new(url)),
-        &|url| Client::new(SubscriberPool::new(builder()).unwrap().subscriber(url)),
+        &|url| Client::new(Subscriber::trusted(url)),
+        &|url| Client::new(SubscriberPool::trusted(builder()).unwrap().subscriber(url)),
         &|url| {
             Client::new(MiddlewareTransport::with_builder(builder(), url, |client| client).unwrap())
         },

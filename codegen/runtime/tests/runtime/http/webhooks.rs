@@ -109,12 +109,42 @@ fn a_subscriber_keeps_path_and_query() {
             ("/in", "/paid?n=2", "/in?n=2"),
             ("/in?n=1", "/paid?n=2", "/in?n=1&n=2"),
         ] {
-            let response = Subscriber::new(&format!("{origin}{given}"))
+            let response = Subscriber::trusted(&format!("{origin}{given}"))
                 .send(post(own, "", &[]))
                 .await
                 .unwrap();
             assert_eq!(response.into_body().bytes(100).await.unwrap(), sent, "{given}");
         }
+    });
+}
+
+#[test]
+fn a_public_subscriber_only_reaches_loopback_as_its_proxy() {
+    use counterpart::webhooks::SubscriberPool;
+
+    run(async {
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let port = listener.local_addr().unwrap().port();
+        println!("listening on port {port}");
+        let echo = axum::Router::new().fallback(async |request: Request| request.uri().to_string());
+        tokio::spawn(async move { axum::serve(listener, echo).await });
+
+        let direct = SubscriberPool::public(reqwest::Client::builder().no_proxy()).unwrap();
+        let proxy = reqwest::Proxy::all(format!("http://localhost:{port}")).unwrap();
+        let proxied = SubscriberPool::public(reqwest::Client::builder().proxy(proxy)).unwrap();
+        let url = |host: &str| format!("http://{host}:{port}/in");
+        let hosts =
+            ["localhost", "LOCALHOST", "127.0.0.1", "0x7f.1", "2130706433", "[::ffff:7f00:1]"];
+        let subscribers = hosts.map(|host| direct.subscriber(&url(host))).into_iter();
+        let others = [Subscriber::public(&url("127.0.0.1")), proxied.subscriber(&url("127.0.0.1"))];
+        for subscriber in subscribers.chain(others) {
+            let error = subscriber.send(post("/", "", &[])).await.unwrap_err();
+            assert!(error.is_not_sent() && format!("{error:?}").contains("no public"), "{error:?}");
+        }
+
+        let subscriber = proxied.subscriber("http://shop.invalid/in");
+        let response = subscriber.send(post("/", "", &[])).await.unwrap();
+        assert_eq!(response.into_body().bytes(100).await.unwrap(), "http://shop.invalid/in");
     });
 }
 

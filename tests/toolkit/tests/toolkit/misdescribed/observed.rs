@@ -89,8 +89,7 @@ macro_rules! results {
 fn outcome(path: &str, body: &str, result: &Result<String, String>) -> Outcome {
     let json = |text: &str| text.parse::<serde_json::Value>().unwrap();
     let advice = format!(
-        "--write-overlay observed-observed-before.yaml --only 'GET {path}'`, with `--value` for \
-         parameters and `--header` for credentials"
+        "--write-overlay observed-observed-before.yaml --only 'GET {path}' --response response.txt`"
     );
     match result {
         Ok(value) if json(value) == json(body) => Whole,
@@ -145,22 +144,12 @@ async fn a_write_names_its_command_and_a_strict_client_gets_no_advice() {
     let project = || before::types::ProjectRequest::new(1);
 
     let error = text(client.put_project(project()).await).unwrap_err();
-    assert!(error.contains(".yaml --only 'PUT /project'`, with"), "{error}");
+    assert!(error.contains(".yaml --only 'PUT /project' --response"), "{error}");
     assert!(!error.contains("--all"), "{error}");
 
     let strict = client.with_tolerance(Tolerance::Strict);
     let error = text(strict.put_project(project()).await).unwrap_err();
     assert!(error.ends_with("but is an array"), "{error}");
-}
-
-#[tokio::test]
-async fn the_command_has_the_base_url_without_a_key_in_its_path() {
-    let origin = listen(Router::new().fallback(|| async { axum::Json([7]) })).await;
-    for (base, shown) in [(origin.clone(), ""), (format!("{origin}/hunter2"), "/BASE_PATH")] {
-        let error = text(before::client::Client::new(base).get_user().await).unwrap_err();
-        let command = format!("`counterpart conform '{origin}{shown}' --write-overlay");
-        assert!(error.contains(&command) && !error.contains("hunter2"), "{error}");
-    }
 }
 
 #[tokio::test]
@@ -174,8 +163,8 @@ async fn a_redirect_only_names_the_command_if_it_adds_a_slash() {
 }
 
 #[tokio::test]
-async fn a_file_in_place_of_an_alias_of_json_names_its_overlay() {
+async fn a_file_in_place_of_an_alias_of_json_names_its_repair() {
     let client = before::client::Client::new(serve().await);
     let error = text(client.get_report().await).unwrap_err();
-    assert!(error.ends_with("replace its `content` with `{ '*/*': {} }`"), "{error}");
+    assert!(error.ends_with("--only 'GET /report' --response response.txt`"), "{error}");
 }

@@ -1,0 +1,121 @@
+//! Declares a success's media type, unless a tolerant client reads the body as a declared one.
+
+use std::collections::BTreeMap;
+
+use counterpart_core::media_type::lowercase_essence;
+use counterpart_document::load::{Identity, Node};
+use counterpart_model::{Content, Literal, Media};
+use counterpart_openapi::literal;
+use counterpart_values::resources::title;
+
+use super::Observation;
+use super::action::{Actions, object, text};
+use super::responses::{is_json, is_media_type};
+use super::source::{Source, response, swagger_schema};
+use crate::client::Response;
+use crate::response::{has_body, is_in_range};
+
+/// A sentence about each new media type, by its entry in `responses` and its name.
+#[derive(Debug, Default)]
+pub(super) struct MediaTypes(BTreeMap<Identity, BTreeMap<String, String>>);
+
+/// Returns a response with the declared media type as which a tolerant client reads its body.
+pub(super) fn relabeled(observation: &Observation<'_>) -> Option<Response> {
+    let (declared, label) = undeclared_label(observation)?;
+    let response = observation.response;
+    let is_text = str::from_utf8(&response.body).is_ok_and(|text| !text.contains('\u{fffd}'));
+    let has_json = response.json().is_some();
+    // A sign-in page or an error can take the place of any file.
+    let is_file = declared.len() == 1 && label != "text/html" && !has_json;
+
+    let media = declared.iter().find(|media| match media.content {
+        Content::Json(_) => has_json,
+        Content::Text(_) => is_text && label != "text/html",
+        Content::Bytes => is_file,
+        _ => false,
+    })?;
+    let headers = [("content-type".to_owned(), media.media_type.clone())];
+    Some(Response { headers: [&headers[..], &response.headers].concat(), ..response.clone() })
+}
+
+/// Returns the media types of a declared success, and the one of a body that matches none of them.
+fn undeclared_label<'o>(observation: &Observation<'o>) -> Option<(&'o [Media], String)> {
+    let Observation { operation, response, comparison, .. } = *observation;
+    let success = operation.responses.iter().find(|one| Some(one.status) == comparison.status)?;
+    let label = lowercase_essence(response.header("content-type").unwrap_or_default());
+    let is_declared = success.media.iter().any(|media| is_in_range(&label, &media.media_type));
+    let has_content = has_body(operation, response) && !response.body.is_empty();
+    (response.status < 300 && has_content && !is_declared).then_some((&success.media, label))
+}
+
+impl MediaTypes {
+    /// Returns true if the response's media type will be declared.
+    pub(super) fn observe(&mut self, operation: Node<'_>, observation: &Observation<'_>) -> bool {
+        let Some((declared, label)) = undeclared_label(observation) else { return false };
+        let is_result = is_media_type(&label)
+            && !(observation.is_private)(&label)
+            && label != "text/html"
+            && (declared.is_empty() || !is_json(&label));
+        let entry = observation.comparison.status.and_then(|one| response(operation, &one.key()));
+        let Some(entry) = entry.filter(|_| is_result) else { return false };
+
+        let (title, status) = (title(observation.operation), observation.response.status);
+        let difference = format!("{title} responds with {status} and {label}");
+        self.0.entry(entry.identity()).or_default().insert(label, difference);
+        true
+    }
+
+    pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
+        for (entry, labels) in &self.0 {
+            if let Some(entry) = source.node(*entry) {
+                declare(source, entry, labels, actions);
+            }
+        }
+    }
+}
+
+fn declare<'w>(
+    source: &Source<'w>,
+    entry: Node<'w>,
+    labels: &BTreeMap<String, String>,
+    actions: &mut Actions,
+) {
+    let Some((shared, difference)) = source.follow(entry).zip(labels.values().next()) else {
+        return;
+    };
+    if ![entry, shared].into_iter().all(|node| actions.can_reach(source, node, difference)) {
+        return;
+    }
+
+    let declared = shared.get("content").into_iter().flat_map(Node::members);
+    let mut declared: Vec<_> = declared.map(|media| (media.name, literal(media.value))).collect();
+    let with_schema = |schema| object([("schema", schema)]);
+    declared
+        .extend(swagger_schema(shared).map(|one| ("application/json", with_schema(literal(one)))));
+    // Frameworks describe a handler that they know nothing about as JSON without a schema.
+    let is_untyped = |(name, media): &(&str, Literal)| {
+        is_json(name) && [object([]), with_schema(object([]))].contains(media)
+    };
+    let is_replaced = !declared.is_empty() && declared.iter().all(is_untyped);
+
+    let outdated = ["$ref", "schema"].into_iter().chain(is_replaced.then_some("content"));
+    let outdated: Vec<_> = outdated.filter_map(|key| entry.get(key)).collect();
+    if is_replaced || outdated.is_empty() {
+        declared.clear();
+    }
+    for node in outdated {
+        actions.remove(&actions.path(node), "The next action replaces this");
+    }
+
+    declared.extend(labels.keys().map(|label| match label.as_str() {
+        "text/event-stream" => (label.as_str(), object([])),
+        _ if is_replaced => ("*/*", object([])),
+        "text/plain" => ("text/plain", with_schema(object([("type", text("string"))]))),
+        _ if is_json(label) => (label.as_str(), with_schema(object([]))),
+        _ => (label.as_str(), object([])),
+    }));
+    declared.dedup();
+    let copied = ["description", "headers"].into_iter().filter(|_| shared != entry);
+    let copied = copied.filter_map(|key| Some((key, literal(shared.get(key)?))));
+    actions.update(entry, difference, object(copied.chain([("content", object(declared))])));
+}

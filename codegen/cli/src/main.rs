@@ -52,6 +52,7 @@ mod repository;
 mod service;
 mod shell;
 mod source;
+mod suggested_overlay;
 mod target;
 mod temporary;
 

@@ -19,16 +19,18 @@ pub(crate) enum Copied {
 
 /// Adds an error for each private file that would be copied.
 pub(crate) fn refuse(generation: &mut Generation, copied: Copied) {
-    let Some(document) = generation.product().documents.first().cloned() else { return };
+    let document = generation.product().documents.first().and_then(|path| path.canonicalize().ok());
+    let Some(directory) = document.as_deref().and_then(Path::parent) else { return };
     for file in generation.unvouched_files().to_vec() {
         let is_copied = file.is_description == (copied == Copied::Descriptions);
         let Some(real) = file.path.canonicalize().ok().filter(|_| is_copied) else { continue };
 
-        let is_ignored = repository_around(&real).is_some_and(|top| is_ignored_by(&top, &real));
-        let reason = match (is_ignored, file.is_description) {
+        let reason = match (is_ignored(&real), file.is_description) {
+            // A download has its descriptions with it.
+            (true, true) if real.starts_with(directory) && is_ignored(directory) => continue,
             (true, true) => "git ignores it",
             (true, false) => "git ignores it, and references only reach a part of it",
-            (false, true) if !is_near(&real, &document) => "it's outside the contract's project",
+            (false, true) if !is_near(&real, directory) => "it's outside the contract's project",
             (false, _) => continue,
         };
         let code = codes::load::PRIVATE_FILE;
@@ -36,17 +38,22 @@ pub(crate) fn refuse(generation: &mut Generation, copied: Copied) {
         generation.diagnostics_mut().push(
             Diagnostic::error(code, message).at(file.reference, "referenced here").help(format!(
                 "move what the contract needs to a tracked file in the project; if the whole file \
-                 is public, add {:?} to `accept` in `counterpart.toml`",
+                 is public, add {:?} to `accept` in the crate's `counterpart.toml`, or pass it to `--accept`",
                 code.id
             )),
         );
     }
 }
 
-/// Returns true for a real path in the document's directory, repository or Cargo project.
-fn is_near(file: &Path, document: &Path) -> bool {
-    let document = document.canonicalize().unwrap_or_default();
-    let projects = document.ancestors().filter(|above| exists(&above.join("Cargo.toml")));
-    let repository = repository_around(&document);
-    projects.chain(document.parent()).chain(repository.as_deref()).any(|top| file.starts_with(top))
+fn is_ignored(real: &Path) -> bool {
+    repository_around(real).is_some_and(|top| is_ignored_by(&top, real))
+}
+
+/// Returns true for a file in the current directory, or in the document's directory, repository or
+/// Cargo project. Both arguments are real paths.
+fn is_near(file: &Path, directory: &Path) -> bool {
+    let projects = directory.ancestors().filter(|above| exists(&above.join("Cargo.toml")));
+    let others = [repository_around(directory), Path::new(".").canonicalize().ok()];
+    let mut all = projects.chain([directory]).chain(others.iter().flatten().map(|it| &**it));
+    all.any(|top| file.starts_with(top))
 }

@@ -65,28 +65,6 @@ pub(crate) fn print_summary(generation: &Generation) {
     eprintln!("{}", summary(generation));
 }
 
-/// Prints the actions of all faults as one overlay file. The diagnostics themselves are grouped, so
-/// they only show a few.
-pub(crate) fn print_repairs(product: &Product) {
-    let actions = render::combined_actions(product.faults());
-    if actions.is_empty() {
-        return;
-    }
-    eprintln!(
-        "help: to apply the suggested fixes, save the following as `repairs.overlay.yaml`, and \
-         pass `--overlay repairs.overlay.yaml` or add it to `overlay` in `counterpart.toml`"
-    );
-    print_overlay("Repairs", &actions);
-}
-
-/// Prints an overlay file, indented.
-pub(crate) fn print_overlay(title: &str, actions: &[String]) {
-    eprintln!("    overlay: 1.1.0\n    info: {{ title: {title}, version: 1.0.0 }}\n    actions:");
-    for action in actions {
-        eprintln!("      - {}", render::escape(action));
-    }
-}
-
 pub(crate) fn print_notes(generation: &Generation) {
     generation.notes().iter().for_each(|note| eprintln!("note: {}", render::escape(note)));
 }

@@ -10,12 +10,12 @@ use counterpart_build::config::{
     package_name,
 };
 use counterpart_build::{Build, Generation, Membership, Package};
-use counterpart_diagnostic::codes;
+use counterpart_diagnostic::{codes, render};
 
 use crate::arguments::{CrateOptions, Format};
 use crate::installation::{self, Installation};
-use crate::report;
 use crate::report::short::Audience;
+use crate::{report, suggested_overlay};
 
 pub(crate) struct Target {
     pub(crate) folder: PathBuf,
@@ -136,7 +136,13 @@ impl Target {
                  types-only crate"
             );
         }
-        report::print_repairs(product);
+        // The diagnostics are grouped, so they only show a few of these.
+        let actions = render::combined_actions(product.faults());
+        if !actions.is_empty()
+            && let Err(error) = suggested_overlay::print(self, "repairs", &actions)
+        {
+            eprintln!("error: {error}");
+        }
         eprintln!("nothing was written");
         None
     }

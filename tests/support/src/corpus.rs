@@ -9,6 +9,9 @@ use std::path::PathBuf;
 use crate::components::component;
 use crate::random::sample_within;
 
+/// The documents with broken references, or with restrictions that a server wouldn't enforce.
+pub const NO_SERVERS: [&str; 3] = ["chroma-sync31.json", "iceberg-s3-signer.yaml", "openai31.json"];
+
 /// The size of a sample, in bytes. All documents have about 35 MB.
 const SAMPLE_BYTES: u64 = 1_000_000;
 

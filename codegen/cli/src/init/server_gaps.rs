@@ -2,18 +2,16 @@
 //! discover while writing handlers. The document is valid, so they aren't warnings.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use counterpart_build::config::{self, Paths};
 use counterpart_build::{Generation, Product};
 use counterpart_check::lint;
 use counterpart_diagnostic::Span;
 use counterpart_diagnostic::render::escape;
 
-use crate::report::{self, counted};
+use crate::report::counted;
+use crate::suggested_overlay;
 use crate::target::Target;
-
-const OVERLAY: &str = "errors.overlay.yaml";
 
 /// The number of operations whose manual edits `init` lists.
 const SHOWN_EDITS: usize = 5;
@@ -44,7 +42,7 @@ pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), Stri
         counts.collect::<Vec<_>>().join(", ")
     );
     if !gaps.actions.is_empty() {
-        print_overlay(target, &gaps.actions)?;
+        suggested_overlay::print(target, "errors", &gaps.actions)?;
     }
     if !gaps.edits.is_empty() {
         print_edits(generation.product(), &gaps.edits, SHOWN_EDITS);
@@ -68,19 +66,6 @@ fn print_media_types(verb: &str, noun: &str, dropped: &BTreeMap<String, usize>) 
             counted(*count, noun, &format!("{noun}s"))
         );
     }
-}
-
-fn print_overlay(target: &Target, actions: &[String]) -> Result<(), String> {
-    let mut overlays = target.config.overlay.0.clone();
-    overlays.extend(Paths::relative_to(&target.folder, &[PathBuf::from(OVERLAY)])?.0);
-    eprintln!(
-        "  help: save the following as `{OVERLAY}`, set `overlay = {}` in `{}`, and run \
-         `counterpart generate`",
-        toml::Value::from(overlays),
-        target.folder.join(config::FILE).display()
-    );
-    report::print_overlay("Error responses", actions);
-    Ok(())
 }
 
 /// Prints paths relative to the main document, so that they also apply to a copy of the contract.

@@ -90,8 +90,16 @@ impl Audience {
     fn is_remark(self, code: &Code) -> bool {
         // A server rejects or drops these requests.
         let harmful = [lower::OVERLAP, operation::PATH_CONFLICT, operation::BODY_IGNORED];
+        // A server accepts what these were meant to refuse.
+        let lax = [
+            resolve::IGNORED_SIBLINGS,
+            lower::NOT_A_SCHEMA,
+            lower::INEFFECTIVE_KEYWORD,
+            operation::WRONG_TYPE,
+            operation::UNKNOWN_MEMBER,
+        ];
         match self {
-            Self::Service if harmful.contains(&code) => false,
+            Self::Service if harmful.contains(&code) || lax.contains(&code) => false,
             Self::Service if code == lower::UNKNOWN_FORMAT => true,
             Self::Client | Self::Service => REMARKS.contains(&code),
         }

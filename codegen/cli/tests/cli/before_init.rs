@@ -5,7 +5,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use counterpart_test_support::corpus::documents_up_to;
+use counterpart_test_support::corpus::{NO_SERVERS, documents_up_to};
 use counterpart_test_support::random::{sample_or_all, sample_within};
 
 use crate::command::{DOCUMENT, counterpart};
@@ -47,6 +47,9 @@ fn what_a_crate_would_fail_on_is_reported() {
 fn public_documents_get_no_report_that_init_would_end() {
     let size = |path: &PathBuf| path.metadata().unwrap().len();
     for path in sample_within(documents_up_to(sample_or_all(150_000, 2_000_000)), 400_000, size) {
+        if NO_SERVERS.iter().any(|name| path.ends_with(name)) {
+            continue;
+        }
         let root = package("before-init-public");
         fs::copy(&path, root.join("openapi.yaml")).unwrap();
         let before = reports(&root);

@@ -12,6 +12,7 @@ mod planted;
 mod real;
 mod real_pages;
 mod report;
+mod saved_response;
 mod seeds;
 
 use std::io::{BufRead, BufReader};

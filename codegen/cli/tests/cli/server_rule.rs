@@ -268,7 +268,10 @@ fn a_read_only_input_stops_a_server() {
     for request in [
         "{ required: [club], properties: { club: { $ref: @Id } } }",
         "{ required: [ids], properties: { ids: { type: array, items: { $ref: @Id } } } }",
+        "{ required: [tags], properties: { tags: { type: array, readOnly: true } } }",
         "{ properties: { club: { $ref: @Id, readOnly: false } } }",
+        "{ properties: { club: { allOf: [{ readOnly: false }, { $ref: @Id }] } } }",
+        "{ properties: { ids: { type: array, items: { $ref: @Id, readOnly: false } } } }",
         "{ allOf: [{ $ref: @Pet }, { properties: { id: { readOnly: false } } }] }",
         "{ allOf: [{ $ref: @Owner }], required: [id] }",
         "{ properties: { id: { $ref: @Id }, mail: {} }, anyOf: [{ required: [id] }, { required: [mail] }] }",
@@ -277,14 +280,10 @@ fn a_read_only_input_stops_a_server() {
             let root =
                 exchanging(version, request, "{ allOf: [{ $ref: @Pet }, { $ref: @Owner }] }");
             let printed = assert_refused(&root, "", "CP1175");
-            assert!(!save_repairs(&root, &printed), "a shared schema stays `readOnly`: {printed}");
+            assert!(!save_repairs(&root, &printed), "no action makes it writable: {printed}");
             run(&root, &format!("{SERVER} --accept CP1175"), 0);
         }
     }
-
-    let frozen = "{ required: [tags], properties: { tags: { type: array, readOnly: true } } }";
-    let root = exchanging("3.1.0", frozen, "{}");
-    assert!(repaired(&root, &assert_refused(&root, "", "CP1175")).contains(r#""readOnly":false"#));
 }
 
 #[test]
@@ -315,6 +314,9 @@ fn init_reports_an_object_without_fields() {
     let root = exchanging("3.1.0", "{ properties: { owner: { $ref: @Owner } } }", "{}");
     let printed = run(&root, "init openapi.yaml", 0);
     assert!(printed.contains("CP1176: `owner` has no fields in requests"), "{printed}");
+
+    let printed = run(&exchanging("3.1.0", "{ $ref: @Owner }", "{}"), "init openapi.yaml", 0);
+    assert!(printed.contains("CP1176: `put` has no fields in requests"), "{printed}");
 }
 
 #[test]
@@ -362,6 +364,49 @@ fn an_unenforced_rule_in_a_request_stops_a_grpc_server() {
         run(&root, &format!("{generate} client --only client"), 0);
         run(&root, &format!("{generate} accepted --accept CP5063"), 0);
     }
+}
+
+#[test]
+fn a_suggested_overlay_comes_after_the_others() {
+    let root = exchanging("3.1.0", "{ type: int }", "{}");
+    write_if_changed(&root.join("repairs.overlay.yaml"), "overlay: 1.0.0\nactions: []");
+    let init = "init openapi.yaml --output api --overlay repairs.overlay.yaml";
+    let printed = run(&root, init, 1);
+    let flags = "`--overlay repairs.overlay.yaml --overlay repairs-2.overlay.yaml`";
+    assert!(printed.contains(flags), "{printed}");
+
+    run(&root, &format!("{init} --accept CP1104"), 0);
+    let mistaken = read(&root, "openapi.yaml").replace("type: int ", "maxlength: 3 ");
+    write_if_changed(&root.join("openapi.yaml"), &mistaken);
+    let printed = run(&root, "generate", 1);
+    let list = r#"["../repairs.overlay.yaml", "../repairs-2.overlay.yaml"]"#;
+    assert!(printed.contains(list), "{printed}");
+}
+
+#[test]
+fn a_misspelled_keyword_of_a_swagger_parameter_stops_a_server() {
+    for place in ["query", "formData"] {
+        let parameter = format!("{{ name: a, in: {place}, type: string, maxlength: 3 }}");
+        let paths = format!("paths: {{ /a: {{ put: {{ parameters: [{parameter}], DONE }} }} }}");
+        assert_refused(&project("swagger-typo", &format!("swagger: '2.0'\n{paths}")), "", "CP1103");
+    }
+}
+
+#[test]
+fn a_misspelled_scheme_is_corrected_instead_of_defined() {
+    let root = secured("security: [{ Key: [] }]", &format!("/a: {{ delete: {WIPE} }}"), "");
+    let document = repaired(&root, &assert_refused(&root, "", "CP1560"));
+    assert!(document.contains(r#"[{"key":[]}]"#) && !document.contains(r#""Key":"#), "{document}");
+}
+
+#[test]
+fn an_old_revision_with_a_new_error_is_still_compared() {
+    let root = exchanging("3.1.0", "{ type: int }", "{}");
+    write_if_changed(
+        &root.join("new.yaml"),
+        &read(&root, "openapi.yaml").replace("int ", "integer "),
+    );
+    assert!(run(&root, "diff openapi.yaml new.yaml", 1).contains("breaks callers"));
 }
 
 #[test]

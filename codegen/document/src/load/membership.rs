@@ -83,10 +83,14 @@ pub(super) fn members(
     (search.members, unvouched.collect())
 }
 
-/// Returns true if every value in a node is inside one of the targets.
+/// Returns true if every value in a node is inside one of the targets, apart from a document's heading.
 fn is_covered<'w>(node: Node<'w>, targets: &HashSet<Node<'w>>) -> bool {
     let is_container = node.is_object() || node.is_array();
-    targets.contains(&node) || is_container && children(node).all(|one| is_covered(one, targets))
+    let is_heading = matches!(node.key(), Some("openapi" | "swagger" | "info" | "$schema"))
+        && node.parent() == Some(node.document().root());
+    targets.contains(&node)
+        || is_heading
+        || is_container && children(node).all(|one| is_covered(one, targets))
 }
 
 pub(super) fn refusal(path: &Path) -> String {
@@ -106,7 +110,7 @@ struct Search<'w> {
     optional: BTreeMap<SourceId, Span>,
     /// The members other than the root document, each with its content unless it's Markdown.
     joined: Vec<(Unvouched, Option<Node<'w>>)>,
-    /// The values that references lead to.
+    /// The values that references lead to from the root document.
     targets: HashSet<Node<'w>>,
 }
 
@@ -191,7 +195,8 @@ impl<'w> Search<'w> {
             self.references.extend(nodes.filter(|node| is_reference(*node)));
         }
         let node = target.and_then(|target| target.node);
-        self.targets.extend(node);
+        let is_reached = place.is_some() || reference.source() == self.workspace.root().source();
+        self.targets.extend(node.filter(|_| is_reached));
         self.waiting.extend(node.zip(place));
     }
 

@@ -47,7 +47,10 @@ pub(super) fn report(
     let names: Vec<String> = ignored.iter().map(|member| format!("`{}`", member.name)).collect();
     let verb = if names.len() == 1 { "is" } else { "are" };
     let message = format!("{} {verb} ignored next to `$ref`", names.join(", "));
-    let is_overlaid = ignored.iter().any(|member| has_overlay_value(member.value));
+    let is_overlaid = ignored.iter().any(|member| {
+        !matches!(member.name, "title" | "example" | "deprecated")
+            && has_overlay_value(member.value)
+    });
     let code =
         if is_overlaid { codes::load::OVERLAY_REFERENCE } else { codes::resolve::IGNORED_SIBLINGS };
     let diagnostic =

@@ -8,7 +8,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, SourceId, codes:
 use counterpart_document::load::{Document, Node};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::references::{in_media, in_type};
-use counterpart_model::{Additional, Contract, Definition, Member, Shape, Types};
+use counterpart_model::{Additional, Contract, Definition, Media, Shape, Type, Types};
 use std::collections::{BTreeSet, HashSet};
 
 /// The keywords whose schemas all apply to a value, and those that may.
@@ -58,16 +58,24 @@ pub(super) fn check<'a>(
     }
 
     let members = received.iter().flat_map(|definition| definition.members());
-    for member in members.filter(|member| has_empty_object(&contract.types, member)) {
-        let name = &member.name.wire;
+    let members = members.filter(|member| !member.read_only);
+    let properties = members.map(|member| (&member.name.wire, &member.origin, &member.ty));
+    let bodies = contract.operations.iter().filter_map(|operation| {
+        let body = operation.body.as_ref()?;
+        Some((&operation.names.wire, &body.origin, body.media.iter().find_map(Media::json)?))
+    });
+    for (name, origin, ty) in properties.chain(bodies) {
+        if !has_empty_object(&contract.types, ty) {
+            continue;
+        }
         let message = format!("`{name}` has no fields in requests, because all are `readOnly`");
         let warning = Diagnostic::warning(codes::EMPTY_REQUEST_OBJECT, message)
-            .at(member.origin.span, "handlers get an empty struct")
-            .help(format!(
-                "give requests a schema with a writable ID, or mark `{name}` itself as `readOnly` \
-                 if callers don't send it"
-            ));
-        let node = overlay::node_at(workspace, &member.origin);
+            .at(origin.span, "handlers get an empty struct")
+            .help(
+                "give requests a schema with writable properties; if callers don't send a nested \
+                 object, mark its property as `readOnly`",
+            );
+        let node = overlay::node_at(workspace, origin);
         let name = node.map_or_else(|| name.clone(), |node| workspace.name_of(node));
         diagnostics.push_loss(LossKind::Field, name, warning);
     }
@@ -100,17 +108,17 @@ fn received_definitions(contract: &Contract) -> Vec<&Definition> {
     found.into_iter().map(|id| contract.types.get(id)).collect()
 }
 
-/// Returns true for a writable property with objects whose own properties are all `readOnly`.
-fn has_empty_object(types: &Types, member: &Member) -> bool {
+/// Returns true for a type with objects whose own properties are all `readOnly`.
+fn has_empty_object(types: &Types, ty: &Type) -> bool {
     let mut is_empty = false;
-    in_type(&mut types.behind(&member.ty).clone(), &mut |id| {
+    in_type(&mut types.behind(ty).clone(), &mut |id| {
         let Shape::Object(object) = &types.get(*id).shape else { return };
         is_empty |= !object.members.is_empty()
             && object.members.iter().all(|inner| inner.read_only)
             && object.pins.is_empty()
             && !matches!(object.additional, Additional::Kept { .. });
     });
-    is_empty && !member.read_only
+    is_empty
 }
 
 /// A `readOnly` property of an object in a request.
@@ -135,12 +143,15 @@ impl<'a> Reader<'a> {
         let owners = self.applied(object, CONJUNCTS);
         let declarations: Vec<_> =
             owners.iter().filter_map(|owner| owner.get("properties")?.get(name)).collect();
-        let schemas = declarations.iter().flat_map(|property| self.applied(*property, CONJUNCTS));
+        let schemas = declarations.iter().flat_map(|one| self.applied(*one, &["allOf", "items"]));
         let flags: Vec<_> = schemas.filter_map(|schema| schema.get("readOnly")).collect();
-        let marks: Vec<_> = flags.iter().filter(|flag| flag.as_bool() == Some(true)).collect();
+        let mark = flags.iter().find(|flag| flag.as_bool() == Some(true));
         let property = *declarations.first()?;
 
-        let contradiction = flags.first().filter(|flag| flag.as_bool() == Some(false));
+        // A property may be `readOnly` although its schema says that it isn't.
+        let is_own_mark =
+            flags.first() == mark && mark.and_then(|it| it.parent()) == Some(property);
+        let contradiction = flags.iter().find(|flag| flag.as_bool() == Some(false) && !is_own_mark);
         let (place, label) = if let Some(flag) = contradiction {
             (flag.place(), "this can't override `readOnly: true`")
         } else {
@@ -152,23 +163,16 @@ impl<'a> Reader<'a> {
         };
 
         let message = format!("handlers never get `{name}`, because it's `readOnly`");
-        let keyword = marks.first().map_or(property, |mark| **mark);
+        let keyword = mark.copied().unwrap_or(property);
         let warning = Diagnostic::warning(codes::READ_ONLY_INPUT, message)
             .at(place, label)
             .at(keyword.place(), "makes the server ignore the value");
 
-        let is_own = matches!(marks[..], [mark] if mark.parent() == Some(property));
-        if is_own && !self.sent.contains(&property) {
-            let advice = format!(
-                "remove `{name}` from `required` if callers don't send it, or else remove `readOnly`"
-            );
-            let update = "{ readOnly: false }";
-            let actions = overlay::update(self.resolver.workspace(), property, update);
-            return Some(warning.help_with_actions(&advice, &actions));
-        }
+        let removal =
+            if contradiction.is_some() { "`readOnly: false`" } else { "it from `required`" };
         Some(warning.help(format!(
-            "give `{name}` a schema of its own in this request, or move `readOnly` from the shared \
-             schema to the properties that callers mustn't set"
+            "if callers don't send `{name}`, remove {removal}; otherwise, give it a schema without \
+             `readOnly` in this request"
         )))
     }
 

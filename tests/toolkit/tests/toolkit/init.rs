@@ -244,9 +244,8 @@ fn the_project_of_each_public_document_compiles() {
 
     let mut failures = Vec::new();
     for document in documents_with_operations_up_to(300) {
-        // These have broken references, or restrictions that a server wouldn't enforce.
-        let refused = ["chroma-sync31.json", "iceberg-s3-signer.yaml", "openai31.json"];
-        if refused.iter().any(|name| document.ends_with(name)) {
+        if counterpart_test_support::corpus::NO_SERVERS.iter().any(|name| document.ends_with(name))
+        {
             continue;
         }
 

@@ -97,12 +97,13 @@ impl<'c> Builder<'c, '_> {
                 ends_with_done,
                 refuses_other_parts,
                 skipped_parts: _,
-                file_length: _,
+                file_length: FileLength { min, max },
                 has_quoted_strings,
                 rust: _,
             } = media;
             let mut content =
                 Node { role: Role::Media(media_type.clone()), ..self.content(content) };
+            range(&mut content, *min, *max, [Constraint::MinLength, Constraint::MaxLength]);
             if *ends_with_done {
                 content.value(Topic::Content, Some("server-sent events that end with `[DONE]`"));
             }

@@ -302,6 +302,11 @@ fn ignored_or_foreign_markdown_is_not_copied() {
     }
     run(&root, &format!("{GENERATE} --accept CP0048"), 0);
     assert!(has_secret(&root.join("api")));
+
+    write_if_changed(&root.join(".gitignore"), "/vendor\n");
+    write_if_changed(&root.join("vendor/intro.md"), "Public.");
+    describe_with(&root.join("vendor"), "intro.md");
+    run(&root, "check vendor/openapi.yaml", 0);
 }
 
 #[test]

@@ -4,7 +4,7 @@
 //! A shared body or response gets the media types of its document. An operation that has other
 //! media types gets a copy in place of its reference.
 
-use super::parameter::{Encoding, KEYWORDS, Serialization};
+use super::parameter::{Encoding, Serialization, keywords};
 use super::plan::{Plan, Role};
 use super::value::{Object, Value, is_definition, text, texts, values};
 use crate::load::Node;
@@ -97,7 +97,8 @@ impl<'w> Plan<'w> {
         let medium = if let Some(schema) = schema {
             with_schema(schema, user)
         } else {
-            let keywords = self.convert_keywords(parameter, Object::selected(parameter, KEYWORDS));
+            let keywords =
+                self.convert_keywords(parameter, Object::selected(parameter, &keywords(parameter)));
             Object::single("schema", origin, Value::Object(keywords))
         };
         let mut content = Object::default();
@@ -105,7 +106,7 @@ impl<'w> Plan<'w> {
             content.push(media_type, origin, Value::Object(medium.clone()));
         }
         let mut body = Object::copy_of(parameter);
-        body.remove(KEYWORDS);
+        body.remove(&keywords(parameter));
         body.remove(&["name", "in", "schema"]);
         body.push_object("content", origin, content);
         body

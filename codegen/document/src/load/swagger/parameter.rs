@@ -3,10 +3,10 @@
 use super::plan::Plan;
 use super::value::{Object, Value, text};
 use crate::load::Node;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, codes, is_spelling_of};
 
 /// The properties of a parameter that belong to its schema.
-pub(super) const KEYWORDS: &[&str] = &[
+const KEYWORDS: &[&str] = &[
     "type",
     "format",
     "items",
@@ -31,6 +31,16 @@ pub(super) const KEYWORDS: &[&str] = &[
     "x-enum-descriptions",
     "x-enumDescriptions",
 ];
+
+/// Returns [`KEYWORDS`], and a parameter's misspellings of them, which are judged like a schema's.
+pub(super) fn keywords(parameter: Node<'_>) -> Vec<&str> {
+    let others =
+        parameter.members().map(|member| member.name).filter(|name| !KEYWORDS.contains(name));
+    let misspelled = others.filter(|name| {
+        !name.starts_with("x-") && KEYWORDS.iter().any(|keyword| is_spelling_of(name, keyword))
+    });
+    KEYWORDS.iter().copied().chain(misspelled).collect()
+}
 
 /// The part of a request that contains a parameter.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,7 +102,7 @@ impl<'w> Plan<'w> {
         let described = node.get("schema").filter(|schema| schema.is_object());
         let mut schema = match described {
             Some(schema) => self.schema(schema),
-            None => self.convert_keywords(node, Object::selected(node, KEYWORDS)),
+            None => self.convert_keywords(node, Object::selected(node, &keywords(node))),
         };
         let described = self.references.follow(described.unwrap_or(node));
         let items = described.get("items");
@@ -138,7 +148,7 @@ impl<'w> Plan<'w> {
     fn with_schema(&mut self, node: Node<'w>, encoding: Encoding) -> Object<'w> {
         let Serialization { schema, style } = self.serialization(node, encoding);
         let mut converted = Object::copy_of(node);
-        converted.remove(KEYWORDS);
+        converted.remove(&keywords(node));
         converted.remove(&["collectionFormat", "schema"]);
         converted.rename("x-example", "example");
         converted.append(style);

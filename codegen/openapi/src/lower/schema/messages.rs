@@ -147,6 +147,17 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
+    /// Reports the unknown keywords that were meant as restrictions, in a schema that's skipped
+    /// because it has no other.
+    pub(super) fn report_lost_restrictions(&mut self, schema: Node<'a>) {
+        for member in schema.members() {
+            let meant = slips::intended_keyword(member.name);
+            if meant.is_some_and(|meant| slips::is_restriction(meant, member.value)) {
+                self.report_unknown_keyword(member.name, member.value);
+            }
+        }
+    }
+
     pub(super) fn report_unknown_keyword(&mut self, name: &str, value: Node<'a>) {
         if name.starts_with("x-") {
             return;

@@ -12,8 +12,12 @@ use counterpart_document::resolve::Resolver;
 /// Returns the keyword that a name resembles, or that it is in another version.
 pub(super) fn intended_keyword(name: &str) -> Option<Keyword> {
     let name = match name {
-        "min" | "minValue" => "minimum",
-        "max" | "maxValue" => "maximum",
+        "min" | "minValue" | "ge" => "minimum",
+        "max" | "maxValue" | "le" => "maximum",
+        "gt" => "exclusiveMinimum",
+        "lt" => "exclusiveMaximum",
+        "minLen" => "minLength",
+        "maxLen" => "maxLength",
         "regex" => "pattern",
         other => other,
     };
@@ -38,8 +42,10 @@ pub(super) fn is_restriction(keyword: Keyword, value: Node<'_>) -> bool {
         | Keyword::UnevaluatedItems => value.as_bool().map_or(!is_blank, |is_allowed| !is_allowed),
         _ if is_blank => false,
         Keyword::Required if value.as_bool() == Some(true) => !is_required_anyway(value),
-        // Prose under a key such as `note` or `iff`.
-        Keyword::Not | Keyword::If | Keyword::Then | Keyword::Else => value.is_object(),
+        // Another tool's annotation, such as `note` or `propertyOrder`.
+        Keyword::Not | Keyword::If | Keyword::Then | Keyword::Else | Keyword::PropertyNames => {
+            value.is_object()
+        }
         _ => true,
     }
 }

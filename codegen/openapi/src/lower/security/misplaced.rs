@@ -71,7 +71,11 @@ fn find(lowering: &Lowering<'_>) -> Vec<Diagnostic> {
                 ("security", ..)
                     if value.is_array() || matches!(place, Place::One(_) | Place::Components) =>
                 {
-                    found.push(misplaced(codes::operation::INEFFECTIVE_SECURITY, value));
+                    let diagnostic = misplaced(codes::operation::INEFFECTIVE_SECURITY, value);
+                    let is_public = value.is_array()
+                        && value.is_empty()
+                        && lowering.root.get("security").is_none();
+                    found.push(if is_public { diagnostic.harmless() } else { diagnostic });
                 }
                 (_, _, inner) => waiting.push((value, inner)),
             }
@@ -107,8 +111,8 @@ fn next_to_reference(list: Node<'_>, operation: Node<'_>) -> Option<Diagnostic> 
 /// inherit another one from the root document.
 fn in_other_documents<'a>(lowering: &Lowering<'a>, selected: &[Site<'a>]) -> Vec<Diagnostic> {
     let inherited = lowering.root.get("security");
-    let requirements = |list: Option<Node<'a>>| -> Vec<_> {
-        list.into_iter().flat_map(Node::items).map(literal).collect()
+    let requirements = |list: Option<Node<'a>>| -> HashSet<_> {
+        list.into_iter().flat_map(Node::items).map(|one| literal(one).to_json()).collect()
     };
 
     let mut found = Vec::new();

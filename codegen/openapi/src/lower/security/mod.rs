@@ -8,7 +8,9 @@ use super::names::fields;
 use super::operation::{Site, operation_name};
 use super::schema::literal;
 use super::{Options, overlay, wire_name};
-use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, Severity, Span, codes};
+use counterpart_diagnostic::{
+    Diagnostic, ErrorFor, LossKind, Severity, Span, codes, is_spelling_of, nearest_name,
+};
 use counterpart_document::load::Node;
 use counterpart_model::{
     Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security,
@@ -306,7 +308,12 @@ fn report_undefined(lowering: &mut Lowering<'_>, site: &Site<'_>, entry: Node<'_
     let mut advice = "define the missing scheme (the action assumes a bearer token)".to_owned();
     let scheme = if lowering.is_swagger() { AUTHORIZATION_KEY } else { BEARER };
     let mut actions = vec![define_scheme(lowering, name, scheme)];
-    if name.contains("#/") {
+    let names = lowering.schemes.all.iter().map(|scheme| scheme.name.wire.as_str());
+    if let Some(meant) = nearest_name(name, names) {
+        advice = format!("did you mean `{meant}`? Otherwise, define the missing scheme");
+        actions =
+            if is_spelling_of(name, meant) { renamed(lowering, entry, meant) } else { Vec::new() };
+    } else if name.contains("#/") {
         "refer to a scheme in `components.securitySchemes` by its name, not by its URI"
             .clone_into(&mut advice);
         actions = replace_uri(lowering, entry).unwrap_or_default();
@@ -335,10 +342,14 @@ fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> 
     let (document, name) = entry.key()?.split_once("#/components/securitySchemes/")?;
     let own = lowering.root.get("$self").and_then(Node::as_str);
     let is_defined = lowering.schemes.all.iter().any(|scheme| scheme.name.wire == name);
-    (is_defined && (document.is_empty() || own == Some(document))).then(|| {
-        let update = format!("{{ {}: {} }}", overlay::yaml_string(name), literal(entry).to_json());
-        overlay::replace(lowering.resolver.workspace(), entry, &update)
-    })
+    (is_defined && (document.is_empty() || own == Some(document)))
+        .then(|| renamed(lowering, entry, name))
+}
+
+/// Returns the overlay actions that make a requirement's entry name another scheme.
+fn renamed(lowering: &Lowering<'_>, entry: Node<'_>, name: &str) -> Vec<String> {
+    let update = format!("{{ {}: {} }}", overlay::yaml_string(name), literal(entry).to_json());
+    overlay::replace(lowering.resolver.workspace(), entry, &update)
 }
 
 const BEARER: &str = "{ type: http, scheme: bearer }";

@@ -27,6 +27,7 @@ impl<'a> SchemaReader<'a> {
         let mut found: Option<Pointed<'a>> = None;
         for node in all {
             if self.is_unrestricted(*node) {
+                self.report_lost_restrictions(*node);
                 continue;
             }
             let pointed = self.pointed_within(*node, depth)?;

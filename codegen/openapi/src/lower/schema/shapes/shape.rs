@@ -52,6 +52,7 @@ impl<'a> Schemas<'a> {
     /// The type of values that satisfy all of these schemas.
     pub(crate) fn lower_all(&mut self, all: &All<'a>, hint: &Hint) -> Type {
         if all.iter().all(|node| self.reader.is_unrestricted(*node)) {
+            all.iter().for_each(|node| self.reader.report_lost_restrictions(*node));
             return Type::Json;
         }
         if let [one] = all.as_slice()

@@ -1,6 +1,7 @@
 //! Refuses to copy a referenced file that looks private.
 
-use std::path::Path;
+use std::env::home_dir;
+use std::path::{Path, PathBuf};
 
 use counterpart_build::Generation;
 use counterpart_build::diagnostic::{Diagnostic, codes};
@@ -49,11 +50,13 @@ fn is_ignored(real: &Path) -> bool {
     repository_around(real).is_some_and(|top| is_ignored_by(&top, real))
 }
 
-/// Returns true for a file in the current directory, or in the document's directory, repository or
-/// Cargo project. Both arguments are real paths.
+/// Returns true for a file in the document's directory, repository or Cargo project, or in the
+/// current directory unless that holds the user's home. Both arguments are real paths.
 fn is_near(file: &Path, directory: &Path) -> bool {
     let projects = directory.ancestors().filter(|above| exists(&above.join("Cargo.toml")));
-    let others = [repository_around(directory), Path::new(".").canonicalize().ok()];
+    let is_project = |here: &PathBuf| home_dir().is_none_or(|home| !home.starts_with(here));
+    let others =
+        [repository_around(directory), Path::new(".").canonicalize().ok().filter(is_project)];
     let mut all = projects.chain([directory]).chain(others.iter().flatten().map(|it| &**it));
     all.any(|top| file.starts_with(top))
 }

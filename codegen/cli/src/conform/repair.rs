@@ -82,6 +82,9 @@ impl Repair<'_> {
         if arguments.response.is_none() && !arguments.all && plan.omits_writes(contract) {
             eprintln!("note: {WRITES}");
         }
+        if arguments.response.is_some() && actions == 0 && status == ExitStatus::Success {
+            eprintln!("note: the status and the body need no repair; headers aren't compared");
+        }
         if passes.iter().any(|pass| pass.written.has_union) {
             eprintln!("note: {OTHER_TYPES}");
         }

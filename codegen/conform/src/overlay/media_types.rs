@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use counterpart_core::media_type::lowercase_essence;
 use counterpart_document::load::{Identity, Node};
-use counterpart_model::{Content, Literal, Media};
+use counterpart_model::{Content, Literal, Media, Type};
 use counterpart_openapi::literal;
 use counterpart_values::resources::title;
 
@@ -15,9 +15,17 @@ use super::source::{Source, response, swagger_schema};
 use crate::client::Response;
 use crate::response::{has_body, is_in_range};
 
-/// A sentence about each new media type, by its entry in `responses` and its name.
+/// By the entry in `responses`.
 #[derive(Debug, Default)]
-pub(super) struct MediaTypes(BTreeMap<Identity, BTreeMap<String, String>>);
+pub(super) struct MediaTypes(BTreeMap<Identity, Labels>);
+
+#[derive(Debug, Default)]
+struct Labels {
+    /// The media types that the response has, which Swagger 2.0 lists elsewhere.
+    declared: Vec<String>,
+    /// A sentence about each new one.
+    new: BTreeMap<String, String>,
+}
 
 /// Returns a response with the declared media type as which a tolerant client reads its body.
 pub(super) fn relabeled(observation: &Observation<'_>) -> Option<Response> {
@@ -52,16 +60,21 @@ impl MediaTypes {
     /// Returns true if the response's media type will be declared.
     pub(super) fn observe(&mut self, operation: Node<'_>, observation: &Observation<'_>) -> bool {
         let Some((declared, label)) = undeclared_label(observation) else { return false };
+        // In place of a described body, these may be a message about a failure.
+        let may_be_message = is_json(&label) || label == "text/plain" || label.ends_with("/xml");
+        let is_described = declared.iter().any(|media| media.json() != Some(&Type::Json));
         let is_result = is_media_type(&label)
             && !(observation.is_private)(&label)
             && label != "text/html"
-            && (declared.is_empty() || !is_json(&label));
+            && !(may_be_message && is_described);
         let entry = observation.comparison.status.and_then(|one| response(operation, &one.key()));
         let Some(entry) = entry.filter(|_| is_result) else { return false };
 
         let (title, status) = (title(observation.operation), observation.response.status);
         let difference = format!("{title} responds with {status} and {label}");
-        self.0.entry(entry.identity()).or_default().insert(label, difference);
+        let labels = self.0.entry(entry.identity()).or_default();
+        labels.declared = declared.iter().map(|media| media.media_type.clone()).collect();
+        labels.new.insert(label, difference);
         true
     }
 
@@ -74,13 +87,8 @@ impl MediaTypes {
     }
 }
 
-fn declare<'w>(
-    source: &Source<'w>,
-    entry: Node<'w>,
-    labels: &BTreeMap<String, String>,
-    actions: &mut Actions,
-) {
-    let Some((shared, difference)) = source.follow(entry).zip(labels.values().next()) else {
+fn declare<'w>(source: &Source<'w>, entry: Node<'w>, labels: &Labels, actions: &mut Actions) {
+    let Some((shared, difference)) = source.follow(entry).zip(labels.new.values().next()) else {
         return;
     };
     if ![entry, shared].into_iter().all(|node| actions.can_reach(source, node, difference)) {
@@ -90,8 +98,9 @@ fn declare<'w>(
     let declared = shared.get("content").into_iter().flat_map(Node::members);
     let mut declared: Vec<_> = declared.map(|media| (media.name, literal(media.value))).collect();
     let with_schema = |schema| object([("schema", schema)]);
-    declared
-        .extend(swagger_schema(shared).map(|one| ("application/json", with_schema(literal(one)))));
+    if let Some(schema) = swagger_schema(shared) {
+        declared.extend(labels.declared.iter().map(|name| (&**name, with_schema(literal(schema)))));
+    }
     // Frameworks describe a handler that they know nothing about as JSON without a schema.
     let is_untyped = |(name, media): &(&str, Literal)| {
         is_json(name) && [object([]), with_schema(object([]))].contains(media)
@@ -107,7 +116,7 @@ fn declare<'w>(
         actions.remove(&actions.path(node), "The next action replaces this");
     }
 
-    declared.extend(labels.keys().map(|label| match label.as_str() {
+    declared.extend(labels.new.keys().map(|label| match label.as_str() {
         "text/event-stream" => (label.as_str(), object([])),
         _ if is_replaced => ("*/*", object([])),
         "text/plain" => ("text/plain", with_schema(object([("type", text("string"))]))),

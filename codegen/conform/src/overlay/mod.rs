@@ -67,7 +67,7 @@ use crate::client::Response;
 use crate::envelope::Misfit;
 use crate::hints::Hints;
 use crate::id::Key;
-use crate::response::{Comparison, compare, find_misfit};
+use crate::response::{Comparison, compare, declares_media_type, find_misfit, is_in_range};
 use action::Actions;
 use envelopes::Envelopes;
 use error_schemas::ErrorSchemas;
@@ -145,7 +145,7 @@ struct Observations {
     redirects: Redirects,
     media_types: MediaTypes,
     remainder: Remainder,
-    /// A sentence for each success that reports a failure, and doesn't match its schema.
+    /// A sentence for each success that's a web page or reports a failure, and doesn't match its schema.
     failures: BTreeSet<String>,
     sent: SentValues,
     /// `None` until the first body is compared.
@@ -276,10 +276,15 @@ impl Observations {
             return;
         }
         // A repair would turn this failure into a success.
-        if response.status < 300 && reports_failure(&response.body) {
+        let is_web_page =
+            response.header("content-type").is_some_and(|it| is_in_range(it, "text/html"))
+                && response.body.trim_ascii_start().starts_with(b"<")
+                && !declares_media_type(observation.contract, observation.operation, response);
+        if response.status < 300 && (is_web_page || reports_failure(&response.body)) {
             if !comparison.mismatches.is_empty() || misfit.is_some() {
                 let (title, status) = (title(observation.operation), response.status);
-                let sentence = format!("{title} responds with {status} and reports a failure");
+                let body = if is_web_page { "a web page" } else { "reports a failure" };
+                let sentence = format!("{title} responds with {status} and {body}");
                 self.failures.insert(sentence);
             }
             return;

@@ -8,7 +8,7 @@ use reqwest::Url;
 use super::redirects::other_spelling;
 use super::{Observation, Overlay};
 use crate::client::Response;
-use crate::response::{compare, find_misfit};
+use crate::response::{compare, find_misfit, is_in_range};
 use crate::{Side, Validator};
 
 const EXPECTED: &str = "expected what `curl -i` prints or `Error::save_response` writes";
@@ -33,6 +33,21 @@ impl Response {
             return Err(format!(
                 "the status {} isn't a result that a document describes",
                 head.status
+            ));
+        }
+        let declared = operation.responses.iter().flat_map(|success| &success.media);
+        let label = head.header("content-type").unwrap_or_default();
+        if declared.filter(|media| is_in_range(label, &media.media_type)).any(|media| {
+            matches!(
+                media.content,
+                Content::EventStream(_)
+                    | Content::Xml { .. }
+                    | Content::Form { .. }
+                    | Content::Multipart(_)
+            )
+        }) {
+            return Err(format!(
+                "a body of type `{label}` isn't compared with its schema, so correct that by hand"
             ));
         }
         Ok(Self { body: rest.trim_prefix('\u{feff}').into(), ..head })

@@ -297,7 +297,8 @@ impl<'w> Walk<'_, 'w, '_> {
         // A server that has accepted an invalid value of this run shows it later.
         let is_ours =
             || (self.observation.is_private)(&written) || (self.observation.was_written)(&written);
-        if is_known || written.len() > MAX_VALUE_LENGTH || is_ours() {
+        let is_garbled = written.contains(char::REPLACEMENT_CHARACTER);
+        if is_known || is_garbled || written.len() > MAX_VALUE_LENGTH || is_ours() {
             return;
         }
         let values = self.note(schema, Kind::Values);

@@ -396,16 +396,14 @@ fn a_difference_without_an_action_is_listed() {
     let cases = [
         (json!("text"), "responds with a value of type string, but `openapi.yaml#/paths/"),
         (json!({ "age": null, "name": 7 }), "responds with a value of type integer"),
-        (
-            json!({ "name": "Alexander" }),
-            "responds with 200 and a body that doesn't match its schema",
-        ),
+        (json!({ "name": "Alexander" }), "`/name` must"),
     ];
     for (body, expected) in cases {
         let project =
             Project::new("omitted", &document_with(&schema, &json!({})), constant(200, body));
-        let omissions = project.run(&[], OUTPUT).written.omissions;
-        assert!(matches!(&omissions[..], [only] if only.contains(expected)), "{omissions:?}");
+        let written = project.run(&[], OUTPUT).written;
+        let listed = [written.omissions, written.harmless].concat();
+        assert!(matches!(&listed[..], [only] if only.contains(expected)), "{listed:?}");
     }
 }
 

@@ -102,8 +102,10 @@ pub(crate) fn assert_left(project: &Project, reason: &str) {
     let written = project.run(&[], OUTPUT).written;
     let context = format!("{}\n{written:?}", project.read(DOCUMENT));
     assert_eq!(written.actions, 0, "{context}");
-    assert_eq!(written.omissions.is_empty(), reason.is_empty(), "{context}");
-    assert!(written.omissions.concat().contains(reason), "{context}");
+    let is_harmless = reason.is_empty() || reason.contains("a tolerant client reads");
+    assert_eq!(written.omissions.is_empty(), is_harmless, "{context}");
+    let listed = if is_harmless { written.harmless } else { written.omissions };
+    assert!(listed.concat().contains(reason), "{context}");
 }
 
 fn with_property(schema: &str) -> String {
@@ -226,7 +228,7 @@ fn undeclared_properties_go_to_the_most_specific_schema() {
 
 #[test]
 fn some_bodies_get_no_repair() {
-    const TOLERATED: &str = "a tolerant client reads that";
+    const TOLERATED: &str = "which a tolerant client reads";
     const FAILURE: &str = "reports a failure";
     const ERROR_MESSAGE: &str = "would also accept an error message";
     let errors_in_list = format!("{{ type: array, items: {} }}", with_property("{ type: string }"));

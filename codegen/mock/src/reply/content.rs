@@ -35,8 +35,13 @@ pub(super) struct Payload {
 enum Data {
     Bytes(Vec<u8>),
     Value(Format, Json),
-    /// The items of a stream, and the name that its events must have.
-    Items(Format, Vec<Json>, Option<String>),
+    /// The items of a stream. Its events must have the `name`.
+    Items {
+        format: Format,
+        items: Vec<Json>,
+        name: Option<String>,
+        ends_with_done: bool,
+    },
     Parts(Vec<(&'static str, Payload)>),
 }
 
@@ -60,7 +65,17 @@ pub(super) fn media<'d>(
         examples.first().and_then(|example| serialized(&media.content, example.value))
         && !has_state
     {
-        return Ok(Payload::bytes(media_type, serialized.into()));
+        let mut body = serialized.to_owned();
+        if matches!(media.content, Content::EventStream(_)) {
+            // Examples rarely end as a complete stream must.
+            let lacks_done = media.ends_with_done && !body.trim_end().ends_with("[DONE]");
+            body = format!(
+                "{}\n\n{}",
+                body.trim_end(),
+                if lacks_done { "data: [DONE]\n\n" } else { "" }
+            );
+        }
+        return Ok(Payload::bytes(media_type, body.into()));
     }
     let data = match &media.content {
         Content::Text(Type::Text(limits))
@@ -89,7 +104,8 @@ pub(super) fn media<'d>(
             let event = offer.media_node().and_then(|node| node.get("itemSchema"));
             let format =
                 if media.has_quoted_strings { Format::Events { plain: false } } else { format };
-            Data::Items(format, items, composer.required_event_name(event).map(str::to_owned))
+            let name = composer.required_event_name(event).map(str::to_owned);
+            Data::Items { format, items, name, ends_with_done: media.ends_with_done }
         }
         Content::Multipart(parts) => {
             let copies =
@@ -236,12 +252,17 @@ impl Payload {
             Data::Value(Format::Form(fields), value) => draft.form(media_type, fields, value),
             Data::Value(Format::Xml(document), value) => draft.xml(media_type, document, value),
             Data::Value(_, value) => draft.json(media_type, value),
-            Data::Items(Format::Events { plain }, items, name) => {
+            Data::Items { format: Format::Events { plain }, items, name, ends_with_done } => {
                 let event = |item: &Json| Event { name: name.clone(), ..Event::from(item.clone()) };
                 let events: Vec<Event<Json>> = items.iter().map(event).collect();
-                draft.events(media_type, *plain, &Events::new(Ready(events.into_iter())));
+                let events = Events::new(Ready(events.into_iter()));
+                draft.events(
+                    media_type,
+                    *plain,
+                    &if *ends_with_done { events.with_done() } else { events },
+                );
             }
-            Data::Items(_, items, _) => {
+            Data::Items { items, .. } => {
                 draft.lines(media_type, &Lines::new(Ready(items.clone().into_iter())));
             }
             Data::Parts(parts) => draft.multipart(media_type, |all| {

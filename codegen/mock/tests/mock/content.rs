@@ -226,3 +226,16 @@ async fn events_that_are_json_strings_have_quotes() {
         assert_eq!(reply.text().starts_with("data: \""), is_quoted, "{}", reply.text());
     }
 }
+
+#[tokio::test]
+async fn a_stream_ends_with_its_listed_done() {
+    let schema = "schema: { oneOf: [{ type: object }, { const: '[DONE]' }] }";
+    for example in ["", ", example: 'data: {}'"] {
+        let content = format!("content: {{ text/event-stream: {{ {schema}{example} }} }}");
+        let paths = format!(
+            "{{ /: {{ get: {{ responses: {{ '200': {{ description: A., {content} }} }} }} }} }}"
+        );
+        let reply = send(&mock(&format!("paths: {paths}")), "GET /").await;
+        assert!(reply.text().ends_with("}\n\ndata: [DONE]\n\n"), "{}", reply.text());
+    }
+}

@@ -246,10 +246,11 @@ fn pause(failure: &(dyn Error + 'static)) -> Duration {
     requested.clamp(Duration::from_secs(1), Duration::from_mins(1))
 }
 
-/// Returns how long a retry has to wait, so that it doesn't get the same failed login.
+/// Returns how long a retry has to wait, so that it doesn't get the same failed login, and
+/// respects its `Retry-After`.
 pub(super) fn pause_after(cause: &Cause) -> Option<Duration> {
     let Cause::Transport(TransportError::Token(failure)) = cause else { return None };
-    Some(pause(&**failure))
+    Some(pause(&**failure)).max(login_refusal::retry_after(&**failure))
 }
 
 /// An error for another call. Errors cannot be cloned in general, so it has only the messages of

@@ -160,8 +160,10 @@ impl UnsentCall {
             let Some(delay) = self.delay(outgoing, &outcome, *history, deadline) else {
                 break outcome;
             };
-            // A test that prepares a failure should not wait for the retries.
-            if !self.client.0.transport.is_in_process() {
+            // A test that prepares a failure should not wait for the retries, unless they'd only get
+            // the same failed login.
+            let has_no_token = matches!(outcome, Err(Cause::Transport(TransportError::Token(_))));
+            if has_no_token || !self.client.0.transport.is_in_process() {
                 crate::clock::sleep(delay).await;
             }
         };

@@ -72,7 +72,8 @@ impl TokenSource {
     /// keep using that token.
     ///
     /// Concurrent calls share one login. If it fails, the call that started it gets the original
-    /// error, and the others get a copy of its messages.
+    /// error, and the others get a copy of its messages. So do the calls in the next second, or
+    /// during its `Retry-After` of up to a minute.
     ///
     /// A failed login is retried like a failed connection, unless its last call through a generated
     /// client was refused, as with a 401 for a wrong password.

@@ -112,7 +112,9 @@ fn what_is_not_repaired_is_named() {
     for (operation, saved, code, expected) in [
         ("query", r#"{"cached":true,"name":"a","kind":"cells"}"#, 1, "/kind"),
         ("query", r#"{"error":"down"}"#, 1, "reports a failure"),
-        ("query", page, 1, "text/html"),
+        ("query", page, 1, "a web page"),
+        ("query", &page.replace("200", "202"), 1, "a web page"),
+        ("query", "HTTP/1.1 200 OK\nContent-Type: text/plain\n\ndown", 1, "text/plain"),
         ("query", "HTTP/1.1 503 Busy\n\n", 2, "the status 503"),
         ("query", "HTTP/1.1 200 OK\n{\"a\":1}", 2, "an empty line"),
         ("query", "* Connected", 2, "`curl -i`"),
@@ -127,9 +129,13 @@ fn what_is_not_repaired_is_named() {
 #[test]
 fn a_value_with_json_is_sent_or_refused() {
     let root = client("values");
-    let url = serve(|_| (400, ""));
+    let url = serve(|_| (500, ""));
     let conform = |value: &str, code| {
-        run(&root, &format!("conform {url} --all --only query --value source={value}"), code)
+        run(
+            &root,
+            &format!("conform {url} --all --overwrite query --only query --value source={value}"),
+            code,
+        )
     };
     assert!(conform(r#"{"id":"x"}"#, 2).contains("invalid `--value` for `source`: `/id`"));
     assert!(conform(r#"{"id":"#, 2).contains("invalid `--value`"));

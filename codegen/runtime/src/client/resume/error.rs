@@ -20,7 +20,7 @@ pub(super) enum Reason {
     Unreadable(BodyError),
     NoStream,
     StartedOver,
-    NoId(Option<BodyError>),
+    NoId(BodyError),
     NoProgress(Option<BodyError>),
     Deadline(Option<BodyError>),
 }
@@ -61,7 +61,7 @@ impl Reason {
                 ("the server repeated its first event, so it ignores `Last-Event-ID`".into(), None)
             }
             Self::NoId(error) => {
-                ("the stream broke off, and has no event ID to resume from".into(), error)
+                ("the stream broke off, and has no event ID to resume from".into(), Some(error))
             }
             Self::NoProgress(error) => (
                 format!(
@@ -83,7 +83,7 @@ impl Reason {
                 ErrorKind::TooLarge
             }
             Self::Unreadable(_) | Self::NoStream | Self::StartedOver => ErrorKind::InvalidResponse,
-            Self::NoId(Some(BodyError::TimedOut))
+            Self::NoId(BodyError::TimedOut)
             | Self::NoProgress(Some(BodyError::TimedOut))
             | Self::Deadline(_) => ErrorKind::TimedOut,
             Self::NoId(_) | Self::NoProgress(_) => ErrorKind::Transport,

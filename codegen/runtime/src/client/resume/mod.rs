@@ -254,7 +254,7 @@ impl<T, E: 'static> Step<'_, T, E> {
                 None => Err(Reason::NoProgress(error)),
             },
             None => Ok(Self::Ended),
-            _ => Err(Reason::NoId(error)),
+            Some(error) => Err(Reason::NoId(error)),
         }
     }
 }

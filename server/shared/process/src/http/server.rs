@@ -13,7 +13,7 @@ use tokio::net::TcpListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 
-/// Outlasts the 90 seconds for which Traefik and generated clients reuse a connection. It's no
+/// Outlasts the 90 seconds for which Traefik and reqwest reuse a connection. It's no
 /// longer than that needs, since idle connections count toward [`Limits::connections`].
 const IDLE_TIMEOUT: Duration = Duration::from_mins(2);
 

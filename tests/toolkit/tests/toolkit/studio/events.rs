@@ -92,8 +92,8 @@ async fn only_a_complete_stream_ends_with_done() {
     let complete = "data: {\"number\":1}\n\ndata: [DONE]\n\n";
     let cut_off = "data: {\"number\":1}\n\n";
     assert_eq!(sent("/chat", Some(chat(complete).await)).await, complete);
-    assert_eq!(sent("/chat", Some(chat(cut_off).await)).await, cut_off);
-    assert_eq!(sent("/chat", Some(chat(cut_off).await.with_done())).await, complete);
+    assert_eq!(sent("/chat", Some(chat(cut_off).await)).await, format!("{cut_off}!"));
+    assert_eq!(sent("/chat", Some(chat(cut_off).await.with_done())).await, format!("{cut_off}!"));
     let failing = Events::try_new(stream::iter([Err(BodyError::TimedOut)]));
     assert_eq!(sent("/chat", Some(failing)).await, "!");
 }

@@ -94,7 +94,7 @@ mod versions;
 mod workspace;
 pub mod write;
 
-pub use build::{Build, Interface};
+pub use build::Build;
 pub use counterpart_check::verdict;
 pub use counterpart_crd::KubernetesVersion;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};

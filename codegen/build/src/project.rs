@@ -6,7 +6,6 @@ use counterpart_diagnostic::{FileText, Sources, Span};
 use counterpart_emit::{Layout, Membership, Package, Runtime};
 use serde::Deserialize;
 
-use crate::Language;
 use crate::build::Build;
 use crate::config::InterfaceName;
 use crate::versions::directory::{entries, published_versions};
@@ -114,15 +113,16 @@ struct Manifest {
     document: String,
     version: Option<String>,
     package: Option<String>,
-    interface: Option<InterfaceName>,
+    /// Has no effect, but old revisions have it.
+    #[serde(rename = "interface")]
+    _interface: Option<InterfaceName>,
 }
 
 /// Returns the contracts in the subdirectories of `folder`, sorted by path.
 ///
 /// # Errors
 ///
-/// Fails if a `contract.toml` can't be read, contains an unknown key, or asks for an interface
-/// that no longer exists.
+/// Fails if a `contract.toml` can't be read, or contains an unknown key.
 pub fn projects(folder: &Path) -> Result<Vec<Project>, String> {
     let entries =
         std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -148,10 +148,6 @@ fn project(folder: &Path) -> Result<Project, String> {
     let text = FileText::read(&path).map_err(|error| fault(&error))?;
     let manifest: Manifest = toml::from_str(&text).map_err(|error| fault(&error))?;
     let is_proto = counterpart_proto::is_proto_file(Path::new(&manifest.document));
-    if let Some(interface) = manifest.interface {
-        let language = if is_proto { Language::Proto } else { Language::OpenApi };
-        interface.check(language, &format!("`interface` from `{}`", path.display()))?;
-    }
     let kind = match &manifest.document {
         document if is_proto => ProjectKind::Proto { document: document.clone() },
         document => ProjectKind::OpenApi { document: folder.join(document) },

@@ -5,7 +5,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use crate::config::{
-    Config, PinChange, SavedCrate, check_upgraded, credentials_warning, hide_credentials,
+    PinChange, SavedCrate, check_upgraded, credentials_warning, hide_credentials,
     mixed_runtimes_warning, runtime_warning, saved_crates, source_of_this_library,
 };
 use crate::product::Product;
@@ -52,9 +52,6 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
     let mut changes = Vec::new();
     for saved in found {
         let build = saved.build();
-        if let Ok(Some(options)) = Config::read(&saved.folder) {
-            workspace.warnings.extend(options.upgrade_warnings(&saved.folder));
-        }
         if let Ok(build) = &build {
             workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));
         }
@@ -90,7 +87,7 @@ pub struct GeneratedWorkspace {
     changes: String,
     /// About runtime pins that change.
     notes: Vec<String>,
-    /// About runtimes that don't fit, and crates from 0.1.
+    /// About runtimes that don't fit.
     warnings: Vec<String>,
 }
 

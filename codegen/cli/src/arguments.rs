@@ -4,9 +4,7 @@
 use std::path::PathBuf;
 
 use clap::{Arg, Args, ValueEnum};
-use counterpart_build::config::{
-    ClientInterface, EnumKind, Inputs, InterfaceName, RuntimeSource, Side,
-};
+use counterpart_build::config::{ClientInterface, EnumKind, Inputs, RuntimeSource, Side};
 
 use crate::flag_values::{self, Dependency, ExternPackage};
 
@@ -96,7 +94,6 @@ const FOR_ONE_CRATE: [&str; 17] = [
     "extern_package",
     "dependency",
     "accept",
-    "interface",
     "runtime",
 ];
 
@@ -205,9 +202,6 @@ pub(crate) struct CrateOptions {
     /// Suppress the diagnostics with this code, such as `CP1111`. Can be repeated.
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
     pub(crate) accept: Vec<String>,
-    /// Does nothing. Commands from the 0.1 manual pass `v4`.
-    #[arg(long, hide = true, value_parser = flag_values::interfaces(), value_name = "NAME")]
-    pub(crate) interface: Option<InterfaceName>,
     /// Where to get the `counterpart`, `counterpart-grpc` and `counterpart-kube` dependencies: a
     /// version (`0.3`), a git URL (`https://…` or `https://…#REVISION`), or the path to the
     /// `counterpart` crate [default: the source this CLI was installed from]

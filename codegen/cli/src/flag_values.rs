@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use counterpart_build::config::{
-    ClientInterface, EnumKind, InterfaceName, RuntimeSource, Side, git_repository, relative,
+    ClientInterface, EnumKind, RuntimeSource, Side, git_repository, relative,
 };
 use semver::VersionReq;
 
@@ -34,17 +34,6 @@ pub(crate) fn enum_kinds() -> impl TypedValueParser<Value = EnumKind> {
 /// Parses `--runtime`. Clap would prefer `From<String>`, which accepts any version requirement.
 pub(crate) fn runtime(text: &str) -> Result<RuntimeSource, String> {
     text.parse()
-}
-
-/// The earlier names parse, so that they get the same error as in `counterpart.toml`.
-pub(crate) fn interfaces() -> impl TypedValueParser<Value = InterfaceName> {
-    one_of(vec![
-        (PossibleValue::new("legacy").hide(true), InterfaceName::Legacy),
-        (PossibleValue::new("v1").hide(true), InterfaceName::V1),
-        (PossibleValue::new("v2").hide(true), InterfaceName::V2),
-        (PossibleValue::new("v3").hide(true), InterfaceName::V3),
-        (PossibleValue::new("v4"), InterfaceName::V4),
-    ])
 }
 
 pub(crate) fn clients() -> impl TypedValueParser<Value = ClientInterface> {

@@ -86,7 +86,6 @@ pub(crate) fn generate_crate(
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
-    let upgrade_warnings = target.config.upgrade_warnings(&target.folder);
     let pin_change = PinChange::find(&target.folder, &generation.product().files);
     // Writing replaces the crate's copy of the old contract.
     let changes = target.build.drift_note(&target.folder, &generation);
@@ -100,9 +99,6 @@ pub(crate) fn generate_crate(
     eprint!("{changes}{unpublished}");
     if let Some(change) = pin_change {
         eprintln!("note: {}", change.message(&installation::generator()));
-    }
-    for warning in upgrade_warnings {
-        eprintln!("warning: {warning}");
     }
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation(&generation);

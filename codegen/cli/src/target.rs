@@ -63,7 +63,7 @@ impl Target {
         let language = build.language()?;
 
         let mut options = chosen_options(arguments, &saved, &folder)?;
-        options.check_interface(arguments.interface, language, &folder)?;
+        options.check_interface(language, &folder)?;
         let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
         let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
         let runtime =

@@ -51,6 +51,4 @@ macro_rules! rest_bindings {
             },)*],
         }
     };
-    // Code from 0.1 would fail here, before the compiler reaches its version check.
-    ($set:ident, $($rest:tt)*) => {{ $crate::generated_for!("0.1", "regenerate it with Counterpart 0.3"); }};
 }

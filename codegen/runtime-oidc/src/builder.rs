@@ -17,7 +17,6 @@ const LONGEST_RETRY: Duration = Duration::from_secs(5);
 #[must_use = "call `start` or `for_tests` to get an `Oidc`"]
 pub struct OidcBuilder {
     pub(crate) policy: Policy,
-    pub(crate) audience_aliases: Vec<String>,
     pub(crate) roles_pointer: Option<String>,
     pub(crate) requires_scope_or_role: bool,
     /// `None` if discovery finds the keys.
@@ -30,7 +29,6 @@ impl OidcBuilder {
         let policy = Policy { max_length: MAX_LENGTH, ..Policy::new(issuer, audience) };
         Self {
             policy,
-            audience_aliases: Vec::new(),
             roles_pointer: None,
             requires_scope_or_role: false,
             keys_url: None,
@@ -118,7 +116,7 @@ impl OidcBuilder {
     /// ```
     #[doc(alias = "audiences")]
     pub fn audience_alias(mut self, alias: impl Into<String>) -> Self {
-        self.audience_aliases.push(alias.into());
+        self.policy.audience_aliases.push(alias.into());
         self
     }
 
@@ -197,7 +195,7 @@ impl OidcBuilder {
         if self.policy.audience.is_empty() {
             return Err(InvalidSettings("the audience is empty".to_owned()));
         }
-        if self.audience_aliases.iter().any(String::is_empty) {
+        if self.policy.audience_aliases.iter().any(String::is_empty) {
             return Err(InvalidSettings("an audience alias is empty".to_owned()));
         }
         match &self.roles_pointer {

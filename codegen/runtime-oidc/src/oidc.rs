@@ -118,8 +118,7 @@ impl Issuer {
     }
 
     pub(crate) fn verify(&self, token: &str, now: SystemTime) -> Result<Caller, Rejection> {
-        let rules = (&self.settings.policy, self.settings.audience_aliases.as_slice());
-        let token = self.verifier.verify_with_aliases(token, rules, now, claims::identify)?;
+        let token = self.verifier.verify(token, &self.settings.policy, now, claims::identify)?;
         let caller = claims::attach(token, self.settings.roles_pointer.as_deref());
         if self.settings.requires_scope_or_role && !claims::has_scope_or_role(&caller) {
             let expected = match self.settings.roles_pointer {

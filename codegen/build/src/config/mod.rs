@@ -39,7 +39,7 @@ pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
 pub use self::path::{is_same_file, relative, shell_word};
 pub(crate) use self::path::{resolve, with_stored_name};
-pub use self::retired_keys::InterfaceName;
+pub(crate) use self::retired_keys::InterfaceName;
 pub use self::saved_crate::{SavedCrate, check_upgraded};
 pub use self::search::{Workspace, is_boundary, root_around, saved_crates, search_crates};
 pub use self::unreadable::Unreadable;
@@ -83,7 +83,7 @@ pub struct Config {
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub accept: Paths,
-    // Only `retired_keys.rs` reads these five.
+    // These five have no effect; see `retired_keys.rs`.
     interface: Option<InterfaceName>,
     merge_files: Option<bool>,
     portable_openapi: Option<bool>,

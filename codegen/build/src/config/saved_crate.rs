@@ -57,7 +57,7 @@ impl SavedCrate {
         let Ok(build) = self.build() else { return Ok(()) };
         let saved = Config::read(&self.folder)?.unwrap_or_default();
 
-        saved.check_interface(None, build.language()?, &self.folder)?;
+        saved.check_interface(build.language()?, &self.folder)?;
         check_runtime_with_caps(&build, &saved, &self.folder, &self.caps(), generator)
     }
 

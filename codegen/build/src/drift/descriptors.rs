@@ -11,17 +11,8 @@ pub(super) const DECLARATION: &str = "const FILE_DESCRIPTOR_SET: &[u8] = ";
 /// conflict markers.
 pub(super) fn read(source: &str) -> Option<Vec<u8>> {
     let (_, value) = source.split_once(DECLARATION)?;
-    let mut lines = value.lines();
-    if lines.next()? != "b\"\\" {
-        return read_parts(&mut lines);
-    }
-
-    // A crate from an early 0.1 release has a single literal.
-    let mut bytes = Vec::new();
-    for line in lines.take_while(|line| *line != "\";") {
-        bytes.extend(unescape(line.strip_suffix('\\')?)?);
-    }
-    Some(bytes)
+    let (_, parts) = value.split_once('\n')?;
+    read_parts(&mut parts.lines())
 }
 
 /// Encodes the parts in `descriptor_set!`, up to the end of the current message.

@@ -1,14 +1,14 @@
-//! The retired keys and the `--interface` flag, which projects from 0.1 still have.
+//! The retired keys, which stored settings and old revisions still have.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, generate_workspace};
+use counterpart_build::generate_workspace;
 use counterpart_test_support::drift::write_if_changed;
 
 use crate::diff::revisions::{commit, git, repository};
-use crate::init::{contents, empty, files, read};
+use crate::init::{contents, empty, read};
 use crate::one_api::{CONTRACTS, project};
 use crate::remote::Site;
 use crate::workspace::run;
@@ -31,28 +31,22 @@ fn set_key(root: &Path, value: &str) {
     write_if_changed(&root.join(OPTIONS), &format!("interface = '{value}'\n{others}"));
 }
 
-/// Checks that a value, as a key and as a flag, changes neither a file nor a message.
+/// Checks that a value changes neither a file nor a message.
 fn assert_no_effect(arguments: &str, value: &str) {
     let name = format!("key-{}-{value}", arguments.replace(' ', ""));
     let root = generated(&name, arguments);
-    let expected = files(&root.join("api"));
     let printed = run(&root, "generate --output api", 0);
 
-    assert_eq!(run(&root, &format!("generate --output api --interface {value}"), 0), printed);
     set_key(&root, value);
     assert_eq!(run(&root, "generate --output api", 0), printed);
     run(&root, "generate --workspace --check", 0);
     generate_workspace(&root).unwrap().check().unwrap();
-
-    let root = generated(&name, &format!("{arguments} --interface {value}"));
-    assert_eq!(files(&root.join("api")), expected, "{arguments}");
 }
 
 #[test]
-fn no_command_writes_the_key_or_shows_the_flag() {
+fn no_command_writes_the_key() {
     for command in [
         "init openapi.yaml",
-        "init openapi.yaml --interface v4",
         "init openapi.yaml --sdk --output api",
         "generate openapi.yaml --output api",
         "new . --template provider",
@@ -63,9 +57,6 @@ fn no_command_writes_the_key_or_shows_the_flag() {
         let mut keys = ALWAYS_ON.into_iter().chain(["interface"]);
         assert!(!keys.any(|key| options.contains(key)), "{command}: {options}");
     }
-    for command in ["init --help", "generate --help"] {
-        assert!(!run(&empty("key-unwritten"), command, 0).contains("--interface"), "{command}");
-    }
 }
 
 #[test]
@@ -73,12 +64,6 @@ fn v4_does_nothing() {
     for arguments in CONTRACTS.into_iter().chain(["shop.yaml --sdk"]) {
         assert_no_effect(arguments, "v4");
     }
-
-    let root = project("key-script");
-    let build = Build::new(root.join("shop.yaml"));
-    build.compile_into(&root.join("plain")).unwrap();
-    build.interface(Interface::V4).compile_into(&root.join("named")).unwrap();
-    assert_eq!(files(&root.join("named")), files(&root.join("plain")));
 }
 
 #[test]
@@ -114,7 +99,6 @@ fn an_earlier_key_stops_generate_until_it_is_removed() {
                 "generate --handlers",
                 "generate --workspace --dry-run",
                 "generate --output api",
-                "generate --output api --interface v4",
             ];
             let messages = commands.map(|command| run(&root, command, 2));
             let from_library = generate_workspace(&root).unwrap_err().to_string();
@@ -133,22 +117,6 @@ fn an_earlier_key_stops_generate_until_it_is_removed() {
         run(&root, "generate", 0);
         assert!(root.join("api/src/lib.rs").exists());
     }
-}
-
-#[test]
-fn an_earlier_flag_creates_nothing() {
-    let root = project("key-flag");
-    let before = contents(&root);
-    for command in ["init shop.yaml", "init shop.yaml --sdk", "generate shop.proto --output api"] {
-        for value in EARLIER {
-            let printed = run(&root, &format!("{command} --interface {value}"), 2);
-            assert!(
-                printed.contains(STEPS) && printed.contains("remove `--interface`"),
-                "{printed}"
-            );
-        }
-    }
-    assert_eq!(contents(&root), before);
 }
 
 #[test]
@@ -187,45 +155,10 @@ fn other_commands_find_the_crate_and_ignore_its_key() {
     assert_eq!(outputs(), expected);
 }
 
-#[test]
-fn replacing_a_crate_from_0_1_warns_once() {
-    let version_check = ("api/src/lib.rs", "generated_for!(\"0.3\"", "generated_for!(\"0.1\"");
-    // A CRD crate has no version check, but only had this feature with `v1`.
-    let feature = ("api/Cargo.toml", "[features]\n", "[features]\nserde = []\n");
-    for (contract, (file, current, earlier)) in
-        CONTRACTS.into_iter().zip([version_check, version_check, feature])
-    {
-        let root = generated("key-missing", contract);
-        let make_old = || {
-            let text = read(&root, file);
-            assert!(text.contains(current), "{text}");
-            write_if_changed(&root.join(file), &text.replace(current, earlier));
-        };
-
-        for command in ["generate", "generate --output api"] {
-            make_old();
-            assert!(generate_workspace(&root).unwrap().diagnostics().contains(STEPS));
-            assert!(run(&root, "generate --check", 1).contains(STEPS));
-
-            let printed = run(&root, command, 0);
-            assert!(
-                printed.contains("warning: `api` was generated by Counterpart 0.1"),
-                "{printed}"
-            );
-            assert_eq!(printed.matches(STEPS).count(), 1, "{printed}");
-            assert!(!run(&root, command, 0).contains(STEPS), "{contract}");
-        }
-
-        make_old();
-        set_key(&root, "v4");
-        assert!(run(&root, "generate", 0).contains(STEPS), "{contract}");
-    }
-}
-
 const ALWAYS_ON: [&str; 4] = ["merge-files", "portable-openapi", "query-method", "recursive-types"];
 
 #[test]
-fn keys_that_are_always_on_change_nothing_and_false_gets_a_warning() {
+fn keys_that_are_always_on_change_nothing() {
     for arguments in ["openapi.yaml", "openapi.yaml --client progenitor"] {
         let root = generated("key-always-on", arguments);
         let options = read(&root, OPTIONS);
@@ -233,12 +166,8 @@ fn keys_that_are_always_on_change_nothing_and_false_gets_a_warning() {
             let keys = ALWAYS_ON.map(|key| format!("{key} = {value}\n")).concat();
             write_if_changed(&root.join(OPTIONS), &format!("{keys}accept = 'CP1166'\n{options}"));
 
-            let printed = run(&root, "generate --output api --check", 0);
-            let of_library = generate_workspace(&root).unwrap().diagnostics();
-            for warning in ALWAYS_ON.map(|key| format!("warning: `{key} = false` in `")) {
-                assert_eq!(printed.contains(&warning), !value, "{printed}");
-                assert_eq!(of_library.contains(&warning), !value, "{of_library}");
-            }
+            run(&root, "generate --output api --check", 0);
+            generate_workspace(&root).unwrap().check().unwrap();
         }
     }
 }
@@ -254,14 +183,4 @@ fn an_old_revision_with_keys_that_are_always_on_is_compared() {
 
     write_if_changed(&root.join(OPTIONS), &options);
     assert!(run(&root.join("api"), "diff HEAD:", 0).contains("no changes"));
-}
-
-#[test]
-fn the_methods_for_keys_that_are_always_on_do_nothing() {
-    let build = Build::new(project("key-always-on-methods").join("openapi.yaml"));
-    let with_calls =
-        build.clone().merge_files().portable_openapi().query_method().recursive_types();
-    let [plain, with_calls] =
-        [build, with_calls].map(|build| build.generate(&mut |_| ()).unwrap().into_product().files);
-    assert!(!plain.is_empty() && plain == with_calls);
 }

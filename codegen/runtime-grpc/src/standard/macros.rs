@@ -317,8 +317,6 @@ macro_rules! standard_client {
             }
         }
     };
-    // Code from 0.1 would fail here, before the compiler reaches its version check.
-    ($(#[$docs:meta])* Client $(for $current:path)?) => { $crate::generated_for!("0.1", "regenerate it with Counterpart 0.3"); };
 }
 
 /// Names a method for a client: `method!("/etcdserverpb.KV/Put")`, or `method!("…" within 60)` with

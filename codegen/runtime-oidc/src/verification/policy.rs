@@ -22,6 +22,8 @@ pub struct Policy {
     /// Other values of `iss` that name the same issuer.
     pub issuer_aliases: Vec<String>,
     pub audience: String,
+    /// Other values of `aud` that name the same service.
+    pub audience_aliases: Vec<String>,
     /// Whether `client_id` stands in for `aud` in a token that has no `aud`.
     pub client_id_as_audience: bool,
     pub token_type: TokenType,
@@ -48,6 +50,7 @@ impl Policy {
             issuer: issuer.into(),
             issuer_aliases: Vec::new(),
             audience: audience.into(),
+            audience_aliases: Vec::new(),
             client_id_as_audience: false,
             token_type: TokenType::Any,
             required_claims: Vec::new(),
@@ -60,7 +63,6 @@ impl Policy {
     pub(crate) fn check_registered_claims(
         &self,
         claims: &Map<String, Value>,
-        audience_aliases: &[String],
         now: SystemTime,
     ) -> Result<(), Rejection> {
         let now = now.duration_since(UNIX_EPOCH).map_or(0.0, |since| since.as_secs_f64());
@@ -71,7 +73,8 @@ impl Policy {
         let client_id = claims.get("client_id").filter(|_| self.client_id_as_audience);
         // Only `aud` may be a list.
         let audience = claims.get("aud").or(client_id.filter(|id| id.is_string()));
-        let accepted = std::iter::once(&self.audience).chain(audience_aliases).map(String::as_str);
+        let accepted =
+            std::iter::once(&self.audience).chain(&self.audience_aliases).map(String::as_str);
         check_audience(audience, accepted.clone()).map_err(|error| {
             Rejection::mismatch(error, audience, &accepted.collect::<Vec<_>>().join(" or "))
         })

@@ -67,18 +67,6 @@ impl Verifier {
         now: SystemTime,
         identify: impl FnOnce(&Map<String, Value>) -> Result<Caller, TokenError>,
     ) -> Result<VerifiedToken, Rejection> {
-        self.verify_with_aliases(token, (policy, &[]), now, identify)
-    }
-
-    /// Like [`verify`](Self::verify), but accepts additional audiences. They aren't a field of
-    /// [`Policy`], because released code constructs it with all of its fields.
-    pub(crate) fn verify_with_aliases(
-        &self,
-        token: &str,
-        (policy, audience_aliases): (&Policy, &[String]),
-        now: SystemTime,
-        identify: impl FnOnce(&Map<String, Value>) -> Result<Caller, TokenError>,
-    ) -> Result<VerifiedToken, Rejection> {
         let token = UnverifiedToken::parse(token, policy.max_length)?;
         if policy.token_type == TokenType::AccessToken && !token.is_access_token {
             return Err(TokenError::Type.into());
@@ -86,7 +74,7 @@ impl Verifier {
         self.keys().verify(&token)?;
 
         let claims = token.claims()?;
-        policy.check_registered_claims(&claims, audience_aliases, now)?;
+        policy.check_registered_claims(&claims, now)?;
         let caller = identify(&claims)?;
         for required in &policy.required_claims {
             required.check(&claims)?;

@@ -69,6 +69,7 @@ impl TokenRules {
             issuer: expected.issuer,
             issuer_aliases: self.issuer_aliases.clone(),
             audience: expected.audience,
+            audience_aliases: Vec::new(),
             client_id_as_audience: self.client_id_as_audience,
             token_type: self.token_type,
             required_claims: self.required_claims.clone(),

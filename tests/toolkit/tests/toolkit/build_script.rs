@@ -7,8 +7,6 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use counterpart_build::{Build, Interface};
-
 const DOCUMENT: &str = "openapi: 3.1.0
 info: { title: Pets, version: 1.0.0 }
 paths:
@@ -60,15 +58,4 @@ fn an_invalid_document_fails_the_build() {
     let output = run_script(&folder);
     let errors = String::from_utf8(output.stderr).unwrap();
     assert!(!output.status.success() && errors.contains("CP00"), "{errors}");
-}
-
-/// The manual of release 0.1 showed this call.
-#[test]
-fn naming_the_interface_changes_nothing() {
-    let build = Build::new(folder("interface").join("openapi.yaml"));
-    let files = |build: &Build| build.generate(&mut |_| ()).unwrap().into_product().files;
-
-    let plain = files(&build);
-    assert!(plain.iter().any(|file| file.path == "client.rs"));
-    assert_eq!(files(&build.interface(Interface::V4)), plain);
 }

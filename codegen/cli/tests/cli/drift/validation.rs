@@ -66,7 +66,7 @@ fn a_line_names_each_field_whose_rules_changed() {
 
 #[test]
 fn a_new_generator_alone_lists_nothing() {
-    let fixture = root().join("tests/compatibility/fixtures/50d1d47/data/till");
+    let fixture = root().join("tests/compatibility/fixtures/29296e9e/data/till");
     let copy = folder("drift-till");
     for (from, to) in [("crates/till", "crates/api"), ("programs", "programs")] {
         let files = contents(&fixture.join(from)).into_iter().filter(|(path, _)| path.is_file());
@@ -77,7 +77,6 @@ fn a_new_generator_alone_lists_nothing() {
         }
     }
     let crates = copy.join("crates");
-    edit(&crates.join("api/counterpart.toml"), "interface = \"v1\"", "");
     assert_eq!(notes(&crates, &["--dry-run"]), "");
 
     edit(&copy.join("programs/till.proto"), "[a-z]", "[a-y]");

@@ -43,8 +43,6 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let folder = target().join("platforms");
     let checkout = checkout_as_on_windows(&folder)?;
     let program = readme_program(&folder, &checkout)?;
-    // Cargo reads this package only if it finds the library, which is in another folder.
-    workspace::packages_in(&checkout.join("codegen/runtime-kube/any-version"))?;
 
     let host = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
     println!("the README's program, for {host}");

@@ -40,6 +40,12 @@ fn selections_of(package: &Value) -> Vec<Vec<String>> {
             feature => with(&["--no-default-features", "--features", feature]),
         });
     }
+    // k8s-openapi doesn't compile without a Kubernetes version.
+    if package["name"] == "counterpart-kube" {
+        for selection in &mut selections {
+            selection.push("--features=latest".to_owned());
+        }
+    }
     selections
 }
 

@@ -36,12 +36,12 @@ use crate::write::{self, File};
 /// directories can't be read. A broken contract doesn't stop the others from being generated, and
 /// is reported by the returned value's methods instead.
 ///
-/// It also fails if a crate's runtime is known to be older than this library, or if its options
-/// ask for an interface that no longer exists. The message has the step to take.
+/// It also fails if a crate's options ask for an earlier runtime version, or for an interface that
+/// no longer exists. The message has the step to take.
 pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
     let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
     let generator = source_of_this_library(folder.as_ref());
-    check_upgraded(&found, &generator).map_err(WorkspaceError)?;
+    check_upgraded(&found).map_err(WorkspaceError)?;
 
     let mut workspace = GeneratedWorkspace {
         crates: Vec::new(),

@@ -78,7 +78,7 @@ To change a crate's options, edit its `counterpart.toml`.
 `Cargo.toml`, run `counterpart generate CONTRACT --output DIRECTORY`.";
 
 /// The arguments of `generate` that describe a single crate.
-const FOR_ONE_CRATE: [&str; 17] = [
+const FOR_ONE_CRATE: [&str; 16] = [
     "documents",
     "include",
     "overlay",
@@ -210,7 +210,7 @@ pub(crate) struct CrateOptions {
     /// its own version and warns that this may not be on crates.io. If you pass a version
     /// explicitly, it assumes your registry has it and skips that warning.
     ///
-    /// The runtime can't be older than the generator. If it's known to be, nothing is written.
+    /// Cargo refuses a runtime that's older than the generator.
     #[arg(long, value_parser = flag_values::runtime, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
 }

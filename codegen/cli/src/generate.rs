@@ -67,7 +67,7 @@ fn print_usage(folder: &Path, generation: &Generation) {
 }
 
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
-    config::check_upgraded(crates, &installation::generator())?;
+    config::check_upgraded(crates)?;
     let mut surveys = Surveys::default();
     project::for_each_crate(crates, "generating", |saved| {
         let config = project::owner_in(&saved.folder, arguments.format)?.map(|owner| owner.options);

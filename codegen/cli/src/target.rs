@@ -81,7 +81,7 @@ impl Target {
         }
 
         let build = for_crate(options.apply(build, Purpose::Generate)?, package)?;
-        config::check_runtime(&build, &options, &folder, &installation::generator())?;
+        config::check_requirement(&build, &options, &folder)?;
         Ok(Self { folder, build, config: options, is_new, is_new_service: false })
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_emit::{File, Layout, Manifest, Options, Package, header};
+use counterpart_emit::{File, Layout, Manifest, Options, Package, Runtime, header};
 
 use crate::definition::{Definition, KindVersion};
 use crate::{KubernetesVersion, Model, kinds};
@@ -126,9 +126,18 @@ fn manifest(
     header: &str,
     kubernetes: KubernetesVersion,
 ) -> String {
-    let runtime = kubernetes.package();
-    let dependencies = vec![kubernetes.source(&package.runtime).dependency(runtime, &[])];
-    let features = ["cel", "schemars"].map(|name| format!("{name} = [\"{runtime}/{name}\"]"));
+    let runtime = match &package.runtime {
+        // In a checkout, `runtime-kube` is next to `runtime`.
+        Runtime::Path(path) => &Runtime::Path(format!("{}-kube", path.trim_end_matches('/'))),
+        other => other,
+    };
+    let enabled: &[&str] = match kubernetes {
+        KubernetesVersion::Latest => &["latest"],
+        KubernetesVersion::Program => &[],
+    };
+    let dependencies = vec![runtime.dependency("counterpart-kube", enabled)];
+    let features =
+        ["cel", "schemars"].map(|name| format!("{name} = [\"counterpart-kube/{name}\"]"));
     let features = features.into();
     Manifest { package, header, contract: &model.name, features, dependencies }.text()
 }

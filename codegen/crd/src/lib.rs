@@ -31,7 +31,7 @@
 //   expressions. `findings.rs` reports what isn't supported.
 // - `kinds/` generates a module for each group, version and kind.
 // - `layout.rs` adds the root module, the copies of the definitions, and the manifest, whose
-//   runtime package `kubernetes_version.rs` selects.
+//   Kubernetes version depends on `kubernetes_version.rs`.
 //
 // `diff/` compares two versions for `counterpart diff`, and `evolution.rs` for `publish`.
 

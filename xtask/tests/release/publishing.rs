@@ -13,7 +13,7 @@ use crate::registry::{Registry, Reply};
 use crate::{isolated, new_folder, output, write};
 
 const REPOSITORY: &str = "https://git.example/owner/counterpart";
-const ALL: [&str; 4] = ["tiny-base", "tiny-middle", "tiny-cli", "tiny-outside"];
+const ALL: [&str; 3] = ["tiny-base", "tiny-middle", "tiny-cli"];
 
 const WORKSPACE: &str = "[workspace]
 resolver = '3'
@@ -61,13 +61,6 @@ impl Release {
             write(&source, &format!("{folder}/Cargo.toml"), &package(name, &rest));
             write(&source, &format!("{folder}/src/lib.rs"), code);
         }
-        let outside = needs("cli", "../..") + "[lib]\npath = \"../src/lib.rs\"\n[workspace]";
-        write(
-            &source,
-            "codegen/runtime-kube/any-version/Cargo.toml",
-            &package("outside", &outside),
-        );
-        write(&source, "codegen/runtime-kube/src/lib.rs", code);
         write(&source, "Cargo.toml", WORKSPACE);
 
         // Notes how long it was asked to wait, and returns at once.
@@ -108,7 +101,7 @@ impl Release {
 
 #[test]
 fn one_run_waits_as_often_as_the_registry_asks() {
-    let replies = [Accept, Limit, Limit, Refuse(429), Limit, Accept, Refuse(502), Accept, Limit];
+    let replies = [Accept, Limit, Limit, Refuse(429), Limit, Accept, Refuse(502), Limit];
     let Some(release) = Release::new("limited", "", &replies) else { return };
     output(&mut release.publish("verify"));
     assert_eq!(release.published(), [""; 0]);
@@ -144,7 +137,7 @@ fn the_next_run_resumes_without_compiling() {
 #[test]
 fn the_command_is_published_with_the_release_profile() {
     let Some(release) = Release::new("profile", "", &[]) else { return };
-    for name in &ALL[..3] {
+    for name in ALL {
         output(release.publish("upload").arg(name));
     }
 

@@ -3,11 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use super::{Config, Contract, FILE, Inputs, Purpose, for_crate, package_name, relative};
-use crate::runtime_pin::{
-    RUNTIMES, RuntimeSource, VersionCaps, check_runtime_with_caps, is_held_back,
-};
+use crate::runtime_pin::{RUNTIMES, check_requirement};
 use crate::write::path_below;
-use crate::{Build, Language, Membership, Package, Runtime};
+use crate::{Build, Membership, Package, Runtime};
 
 /// A folder with a `counterpart.toml`.
 #[derive(Debug, Clone)]
@@ -19,17 +17,14 @@ pub struct SavedCrate {
     pub(crate) place: String,
     /// The name of the package, unless the file has one.
     default_name: String,
-    /// The workspace in which the crate was found.
-    root: PathBuf,
-    caps: VersionCaps,
 }
 
 impl SavedCrate {
-    pub(super) fn new(absolute: &Path, root: &Path, caps: VersionCaps) -> Self {
+    pub(super) fn new(absolute: &Path, root: &Path) -> Self {
         let folder =
             relative(absolute, Path::new(".")).map_or_else(|_| absolute.to_owned(), PathBuf::from);
         let place = path_below(absolute, root);
-        Self { folder, place, default_name: package_name(absolute), root: root.to_owned(), caps }
+        Self { folder, place, default_name: package_name(absolute) }
     }
 
     /// Reads the options. The result does not depend on the program that calls this.
@@ -44,7 +39,7 @@ impl SavedCrate {
         let language = build.language()?;
         let runtime = match saved.runtime.clone() {
             Some(source) => source.in_folder(folder).dependency(folder, language)?,
-            None => present_runtime(folder, &saved, language, &self.caps())?,
+            None => present_runtime(folder, &saved)?,
         };
         let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
         let package = Package { name, runtime, membership: Membership::Plain };
@@ -53,26 +48,20 @@ impl SavedCrate {
 
     /// Fails if the crate asks for an earlier interface or runtime. Invalid options pass, since
     /// [`build`](Self::build) reports them.
-    fn check_upgraded(&self, generator: &RuntimeSource) -> Result<(), String> {
+    fn check_upgraded(&self) -> Result<(), String> {
         let Ok(build) = self.build() else { return Ok(()) };
         let saved = Config::read(&self.folder)?.unwrap_or_default();
 
         saved.check_interface(build.language()?, &self.folder)?;
-        check_runtime_with_caps(&build, &saved, &self.folder, &self.caps(), generator)
-    }
-
-    /// The requirements that limit this crate's runtime. A nested workspace has its own.
-    fn caps(&self) -> VersionCaps {
-        let is_nested = super::search::root_around(&self.folder).as_ref() != Some(&self.root);
-        if is_nested { VersionCaps::default() } else { self.caps.clone() }
+        check_requirement(&build, &saved, &self.folder)
     }
 }
 
 /// Fails if any crate asks for an earlier interface or runtime. Call it before writing any, since
 /// crates that share types have to be regenerated together.
-pub fn check_upgraded(crates: &[SavedCrate], generator: &RuntimeSource) -> Result<(), String> {
+pub fn check_upgraded(crates: &[SavedCrate]) -> Result<(), String> {
     let refusals: Vec<String> =
-        crates.iter().filter_map(|saved| saved.check_upgraded(generator).err()).collect();
+        crates.iter().filter_map(|saved| saved.check_upgraded().err()).collect();
     if refusals.is_empty() { Ok(()) } else { Err(refusals.join("\n")) }
 }
 
@@ -81,15 +70,10 @@ pub fn check_upgraded(crates: &[SavedCrate], generator: &RuntimeSource) -> Resul
 /// The default of `counterpart generate` is the source that the command was installed from. The
 /// library has no such source, and it differs between the members of a team, so every run would
 /// change the manifest.
-fn present_runtime(
-    folder: &Path,
-    saved: &Config,
-    language: Language,
-    caps: &VersionCaps,
-) -> Result<Runtime, String> {
+fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
     let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
     match runtime_in(&manifest) {
-        Some(Runtime::Version(_)) if !is_held_back(folder, language, caps) => Ok(own_version()),
+        Some(Runtime::Version(_)) => Ok(own_version()),
         Some(runtime) => Ok(runtime),
         // A client of progenitor does not depend on the runtime.
         None if !saved.has_own_client() => Ok(own_version()),
@@ -106,7 +90,7 @@ fn runtime_in(manifest: &str) -> Option<Runtime> {
     let (suffix, entry) =
         RUNTIMES.iter().find_map(|(name, suffix)| Some((*suffix, dependencies.get(*name)?)))?;
     let text = |key: &str| entry.get(key).and_then(toml::Value::as_str).map(str::to_owned);
-    // A crate that can be published has a version next to its folder or repository.
+    // A directory or a repository has a version next to it.
     let folder = text("path")
         .and_then(|path| path.strip_suffix(suffix).map(str::to_owned))
         .map(Runtime::Path);
@@ -134,10 +118,6 @@ mod tests {
         let cases = [
             ("counterpart = { version = '0.1.0' }", Some(Runtime::Version("0.1.0".to_owned()))),
             ("counterpart = { version = '0.1', path = '../runtime' }", folder.clone()),
-            (
-                "counterpart-kube-any-version = { path = '../runtime-kube/any-version' }",
-                folder.clone(),
-            ),
             ("counterpart-grpc = { path = '../runtime-grpc' }", folder),
             ("counterpart-kube = { git = 'https://git.example/a', rev = '3f2a' }", git),
             ("serde = '1'", None),

@@ -8,7 +8,6 @@ use serde::Deserialize;
 
 use super::git::{git_command, parse_our_side};
 use super::{FILE, SavedCrate};
-use crate::runtime_pin::VersionCaps;
 
 /// A folder with one of these is build output, another repository or a vendored crate.
 const BOUNDARIES: [&str; 3] = ["CACHEDIR.TAG", ".git", ".cargo-checksum.json"];
@@ -39,11 +38,10 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
 /// Like [`saved_crates`], for a workspace that may have none.
 pub fn search_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     let Workspace { root, folders } = Workspace::around(start)?;
-    let caps = VersionCaps::default();
     let mut found = Vec::new();
     for folder in &folders {
         if folder.join(FILE).is_file() {
-            found.push(SavedCrate::new(folder, &root, caps.clone()));
+            found.push(SavedCrate::new(folder, &root));
         } else if let Some(file) = misnamed_file(folder) {
             return Err(format!(
                 "`{}` is ignored because of its name; rename it to `{FILE}`",

@@ -16,15 +16,11 @@ pub(super) struct Locked {
 }
 
 impl Locked {
-    /// The packages with one of these names, in the lock file for the crate in `folder`.
-    pub(super) fn all(folder: &Path, names: &[&str]) -> Vec<Self> {
-        let packages = locked_packages(folder).unwrap_or_default();
-        packages.iter().filter_map(|package| Self::parse(package, names)).collect()
-    }
-
-    /// The oldest of [`all`](Self::all).
+    /// The oldest package with one of these names, in the lock file for the crate in `folder`.
     pub(super) fn find(folder: &Path, names: &[&str]) -> Option<Self> {
-        Self::all(folder, names).into_iter().min_by(|one, other| one.version.cmp(&other.version))
+        let packages = locked_packages(folder)?;
+        let found = packages.iter().filter_map(|package| Self::parse(package, names));
+        found.min_by(|one, other| one.version.cmp(&other.version))
     }
 
     fn parse(package: &Value, names: &[&str]) -> Option<Self> {
@@ -41,10 +37,6 @@ impl Locked {
 
     pub(super) fn commit(&self) -> Option<&str> {
         Some(self.repository()?.rsplit_once('#')?.1)
-    }
-
-    pub(super) fn is_from_registry(&self) -> bool {
-        self.source.starts_with("registry+") || self.source.starts_with("sparse+")
     }
 
     /// Returns true if the package is from `location`, a URL with an optional query such as

@@ -1,4 +1,5 @@
-//! Warns of a runtime that may be older than the generator, and refuses one that is.
+//! Warns of a runtime that may be older than the generator, and refuses a requirement that
+//! excludes its version.
 
 use std::path::Path;
 
@@ -6,14 +7,12 @@ use semver::Version;
 
 use super::lock_file::{Locked, locked_packages};
 use super::source::{allows_own_version, named_release};
-use super::{OlderRuntime, RUNTIMES, RuntimeSource, VersionCaps};
-use crate::config::{Config, FILE, is_same_file, shell_word};
-use crate::{Build, Language, Layout, Runtime};
+use super::workspace_pins::shortened;
+use super::{RUNTIMES, RuntimeSource};
+use crate::config::{Config, FILE, is_same_file, read_toml, resolve, shell_word};
+use crate::{Build, Layout, Runtime};
 
 pub(super) const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
-
-/// The instruction that moves a runtime from the registry.
-const UPDATE: &str = "run `cargo update` and regenerate";
 
 /// The warning for a crate in `folder`, with its help in a second line. `generator` is the source
 /// of the program that generates the crate.
@@ -25,9 +24,13 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
 
     let headline = format!("`{}` uses a different runtime than the generator", folder.display());
     let locked = Locked::find(folder, &RUNTIMES.map(|(name, _)| name));
-    let (found, help) = match &package.runtime {
-        // `check_runtime` always knows the release of these.
-        Runtime::Workspace | Runtime::Path(_) | Runtime::Version(_) => return None,
+    let (found, pinned) = match &package.runtime {
+        Runtime::Workspace | Runtime::Version(_) => return None,
+        Runtime::Path(path) => {
+            let path = shortened(&folder.join(path));
+            let version = version_in(&path).filter(is_older)?;
+            (format!("version {version} in `{}`", path.display()), RuntimeSource::Folder(path))
+        }
         Runtime::Git { url, revision: Some(revision) } => {
             let locked =
                 locked.filter(|locked| locked.is_from_git(&format!("{url}?rev={revision}")));
@@ -35,7 +38,7 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
                 return None;
             }
             let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(revision.clone()) };
-            (format!("revision `{revision}`"), remedies(folder, &pinned, generator))
+            (format!("revision `{revision}`"), pinned)
         }
         Runtime::Git { url, revision: None } => {
             let locked = locked.filter(|locked| locked.is_from_git(url))?;
@@ -45,50 +48,17 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
             }
             let found = format!("revision `{commit}` (from `Cargo.lock`)");
             let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(commit.to_owned()) };
-            (found, remedies(folder, &pinned, generator))
+            (found, pinned)
         }
     };
+    let help = remedies(folder, &pinned, generator);
     Some(format!(
         "{headline}: {found}; the crate may be missing fixes or fail to compile\n  help: {help}"
     ))
 }
 
-/// Fails if the crate in `folder` would get a runtime from an earlier release than the generator's.
-pub fn check_runtime(
-    build: &Build,
-    options: &Config,
-    folder: &Path,
-    generator: &RuntimeSource,
-) -> Result<(), String> {
-    check_runtime_with_caps(build, options, folder, &VersionCaps::default(), generator)
-}
-
-/// Like [`check_runtime`], with the `caps` that a workspace's crates share.
-pub(crate) fn check_runtime_with_caps(
-    build: &Build,
-    options: &Config,
-    folder: &Path,
-    caps: &VersionCaps,
-    generator: &RuntimeSource,
-) -> Result<(), String> {
-    check_requirement(build, options, folder)?;
-    let older = OlderRuntime::find(build, folder, caps);
-    older.map_or(Ok(()), |older| Err(older.refusal(folder, generator)))
-}
-
-/// Like [`check_runtime`], for a new project in `folder` that takes its crates from `source`.
-pub fn check_runtime_source(
-    source: &RuntimeSource,
-    folder: &Path,
-    generator: &RuntimeSource,
-) -> Result<(), String> {
-    let caps = VersionCaps::default();
-    let older = OlderRuntime::in_source(source.clone(), Language::OpenApi, folder, &caps);
-    older.map_or(Ok(()), |older| Err(older.refusal(folder, generator)))
-}
-
 /// Fails if the `runtime` key selects a version requirement that excludes the generator's runtime.
-fn check_requirement(build: &Build, options: &Config, folder: &Path) -> Result<(), String> {
+pub fn check_requirement(build: &Build, options: &Config, folder: &Path) -> Result<(), String> {
     match &options.runtime {
         Some(RuntimeSource::Version(requirement))
             if names_version(build) && !allows_own_version(requirement) =>
@@ -102,34 +72,6 @@ fn check_requirement(build: &Build, options: &Config, folder: &Path) -> Result<(
             ))
         }
         _ => Ok(()),
-    }
-}
-
-impl OlderRuntime {
-    fn refusal(&self, folder: &Path, generator: &RuntimeSource) -> String {
-        format!(
-            "the code for `{}` needs runtime {OWN_VERSION}, but the crate uses {}; nothing was \
-             written\n  help: {}",
-            folder.display(),
-            self.description(),
-            self.remedies(folder, generator)
-        )
-    }
-
-    fn description(&self) -> String {
-        if self.first_step.is_some() || matches!(self.source, RuntimeSource::Version(_)) {
-            return format!("version {}", self.version);
-        }
-        format!("version {} in `{}`", self.version, String::from(self.source.clone()))
-    }
-
-    fn remedies(&self, folder: &Path, generator: &RuntimeSource) -> String {
-        match (&self.first_step, &self.source) {
-            (None, RuntimeSource::Version(_)) => UPDATE.to_owned(),
-            (Some(first), RuntimeSource::Version(_)) => format!("{first}, then {UPDATE}"),
-            (None, source) => remedies(folder, source, generator),
-            (Some(first), _) => format!("{first}, then {}", upgrade_step(folder, generator)),
-        }
     }
 }
 
@@ -260,6 +202,19 @@ fn checked_out_commit(folder: &Path) -> Option<String> {
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-pub(super) fn is_older(version: &Version) -> bool {
+/// The version of the package in a directory, which can inherit it from its workspace.
+fn version_in(folder: &Path) -> Option<Version> {
+    let folder = resolve(folder).ok()?.canonicalize().ok()?;
+    let manifest = read_toml(&folder.join("Cargo.toml"))?;
+    if let Some(version) = manifest.get("package")?.get("version")?.as_str() {
+        return version.parse().ok();
+    }
+    let mut above = folder.ancestors();
+    let workspace =
+        above.find_map(|above| read_toml(&above.join("Cargo.toml"))?.remove("workspace"))?;
+    workspace.get("package")?.get("version")?.as_str()?.parse().ok()
+}
+
+fn is_older(version: &Version) -> bool {
     Version::parse(OWN_VERSION).is_ok_and(|own| *version < own)
 }

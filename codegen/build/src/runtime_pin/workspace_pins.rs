@@ -4,16 +4,12 @@
 //! are distinct, so crates with different pins can't exchange errors or timestamps.
 
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
 
-use semver::VersionReq;
 use toml::{Table, Value};
 
 use super::credentials::split_credentials;
 use super::source::{canonical_url, cargo_source};
-use super::version_warnings::{
-    OWN_VERSION, is_locked_to_registry, is_source_of_generator, regeneration_step,
-};
+use super::version_warnings::{is_locked_to_registry, is_source_of_generator, regeneration_step};
 use super::{RUNTIMES, RuntimeSource};
 use crate::config::{Config, FILE, Workspace, read_toml, relative, resolve, shell_word};
 use crate::write::File;
@@ -97,48 +93,8 @@ pub fn mixed_runtimes_warning(
     Some(warning)
 }
 
-/// One workspace's handwritten requirements that exclude the generator's version, such as `=0.1.6`.
-/// Cargo selects one version for the whole workspace.
-///
-/// Finding them reads every manifest, so clones share the result.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct VersionCaps(Arc<OnceLock<Vec<Cap>>>);
-
-#[derive(Debug)]
-struct Cap {
-    package: String,
-    requirement: VersionReq,
-    file: String,
-}
-
-impl VersionCaps {
-    /// Returns a requirement on one of `packages` and its file. Every call's `folder` must be in
-    /// the same workspace.
-    pub(super) fn find(&self, folder: &Path, packages: &[&str]) -> Option<(&VersionReq, &str)> {
-        let caps = self.0.get_or_init(|| {
-            workspace_pins(folder).iter().flatten().filter_map(Cap::of_pin).collect()
-        });
-        let cap = caps.iter().find(|cap| packages.contains(&cap.package.as_str()))?;
-        Some((&cap.requirement, &cap.file))
-    }
-}
-
-impl Cap {
-    fn of_pin(pin: &Pin) -> Option<Self> {
-        let RuntimeSource::Version(requirement) = &pin.source else { return None };
-        if pin.origin == Origin::Generator || requirement.matches(&OWN_VERSION.parse().ok()?) {
-            return None;
-        }
-        Some(Self {
-            package: pin.package.clone(),
-            requirement: requirement.clone(),
-            file: pin.file(),
-        })
-    }
-}
-
 /// The source of a manifest entry. A tag or branch becomes the URL's query, as in `Cargo.lock`.
-pub(super) fn dependency_source(entry: &Value) -> Option<RuntimeSource> {
+fn dependency_source(entry: &Value) -> Option<RuntimeSource> {
     let text = |key: &str| entry.get(key)?.as_str();
     if let Some(url) = text("git") {
         let query = |key| Some(format!("{url}?{key}={}", text(key)?));

@@ -22,8 +22,8 @@ pub(super) fn check_options(settings: &Settings, language: Language) -> Result<(
     match settings.kubernetes_version {
         Some(_) if language != Language::Crd => Err(without_effect(KEY, &language)),
         Some(_) if settings.layout == Layout::Modules => Err(UsageError(format!(
-            "`{KEY}` has no effect on modules; to choose the version, depend on \
-             `counterpart-kube-any-version` instead of `counterpart-kube`"
+            "`{KEY}` has no effect on modules; to choose the version, set \
+             `default-features = false` for `counterpart-kube`"
         ))),
         _ => Ok(()),
     }

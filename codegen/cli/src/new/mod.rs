@@ -5,7 +5,7 @@ mod template;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use counterpart_build::config::{RuntimeSource, check_runtime_source};
+use counterpart_build::config::RuntimeSource;
 
 use self::template::Template;
 use crate::arguments::Format;
@@ -50,9 +50,6 @@ pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
         eprintln!("warning: {warning}");
     }
     check_new(&arguments.folder)?;
-    if let Some(runtime) = &arguments.runtime {
-        check_runtime_source(runtime, &arguments.folder, &installation::generator())?;
-    }
 
     let status =
         arguments.template.run(&arguments.folder, arguments.runtime.as_ref(), arguments.format)?;

@@ -106,7 +106,7 @@ fn the_runtime_is_a_relative_path_in_a_checkout_and_otherwise_as_chosen() {
         manifest.lines().find(|line| line.starts_with("counterpart = ")).unwrap().to_owned()
     };
     let dependency = manifest(&[]);
-    let path = dependency.split('"').nth(1).unwrap();
+    let path = dependency.split('"').nth(3).unwrap();
     assert!(
         path.starts_with("../") && folder.join("my-api").join(path).join("Cargo.toml").is_file(),
         "{dependency}"

@@ -1,12 +1,13 @@
-//! A runtime from an earlier release is found wherever Cargo would find it, and refused.
+//! A generated manifest makes Cargo refuse an older runtime, and `generate` names the fix.
 //!
-//! The runtimes here are only manifests and lock file entries.
+//! The runtimes here are empty libraries.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::path::{Path, PathBuf};
 
 use counterpart_build::generate_workspace;
+use counterpart_test_support::cargo::cargo;
 use counterpart_test_support::drift::write_if_changed;
 
 use crate::command::{counterpart, text};
@@ -15,7 +16,6 @@ use crate::workspace::run;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const URL: &str = "https://git.example/counterpart";
-const REGISTRY: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 const PROTO: &str = "syntax = 'proto3';
 package stock;
@@ -24,82 +24,34 @@ service Stock { rpc Get(Item) returns (Item); }
 ";
 
 #[test]
-fn a_git_pin_is_dated_by_its_own_lock_entry() {
-    let root = grpc_project("older-git");
-    let cases = [
-        (", rev = 'aaaa'", "?rev=aaaa", "0.1.6", true),
-        (", rev = 'aaaa'", ".git?rev=aaaa", "0.1.6", true),
-        (", rev = 'refs/a'", "?rev=refs%2Fa", "0.1.6", true),
-        ("", "", "0.1.6", true),
-        (", rev = 'aaaa'", "?rev=aaaa", VERSION, false),
-        // The pin has moved since Cargo wrote the lock file.
-        (", rev = 'bbbb'", "?rev=aaaa", "0.1.6", false),
-        ("", "?rev=aaaa", "0.1.6", false),
-        ("", "-fork", "0.1.6", false),
-        (", rev = 'v0.1.6'", "?rev=aaaa", VERSION, true),
-    ];
-    for (revision, locked, version, is_refused) in cases {
-        pin(&root, &format!("git = '{URL}'{revision}"));
-        lock(&root, "counterpart-grpc", version, &format!("git+{URL}{locked}#aaaa"));
-        let found = regenerate(&root).is_err_and(|error| error.contains("version 0.1.6"));
-        assert_eq!(found, is_refused, "{revision} {locked} {version}");
-    }
-}
-
-#[test]
-fn every_commit_in_the_changelog_is_dated_without_a_lock_file() {
-    let root = grpc_project("older-released");
-    let changelog = read(&counterpart_test_support::root(), "CHANGELOG.md");
-    let rows = changelog.lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" | `"));
-    let rows = rows.filter(|(name, _)| name.starts_with("Release") || name.starts_with("0."));
-    let mut releases: Vec<_> = rows.map(|(name, rest)| (name, &rest[..7])).collect();
-    assert!(releases.len() >= 9, "{releases:?}");
-    releases.push(("0.1.7", "38FD86464696505ec4e9189bc1da358ef55c3408"));
-
-    for (name, commit) in releases {
-        pin(&root, &format!("git = '{URL}', rev = '{commit}'"));
-        let version = if name.starts_with("Release") { "0.1.0" } else { name };
-        let printed = run(&root, "generate", 2);
-        assert!(printed.contains(&format!("version {version} in")), "{commit}: {printed}");
-    }
-}
-
-#[test]
-fn a_publishable_crate_needs_no_lock_file() {
-    let root = grpc_project("older-publishable");
-    pin(&root, &format!("version = '0.1.6', git = '{URL}', rev = 'aaaa'"));
-    append(&root, "api/counterpart.toml", "package.publish = true\n");
-    assert_refused(&root, "version 0.1.6 in");
-
-    run(&root, &format!("generate --output api --runtime {URL}#bbbb"), 0);
-    regenerate(&root).unwrap();
-}
-
-#[test]
-fn a_path_pin_is_dated_by_its_manifest() {
+fn cargo_refuses_an_older_path_and_the_warning_names_the_fix() {
     let root = grpc_project("older-path");
     pin(&root, "path = '../old/runtime-grpc'");
-    assert_refused(&root, "version 0.1.6 in `old/runtime`");
+    for printed in [run(&root, "generate", 0), generate_workspace(&root).unwrap().diagnostics()] {
+        for part in ["version 0.1.6 in `", "old/runtime`", "to move the crate to the generator's"] {
+            assert!(printed.contains(part), "{printed}");
+        }
+    }
 
-    lock(&root, "counterpart-grpc", "0.1.6", "");
+    write_if_changed(&root.join("Cargo.toml"), "[workspace]\nmembers = ['api']\nexclude = ['old']");
+    let resolved = cargo().args(["generate-lockfile", "--offline"]).current_dir(&root).output();
+    let refusal = text(&resolved.unwrap());
+    assert!(refusal.contains(&format!("`counterpart-grpc = \"^{VERSION}\"`")), "{refusal}");
+
     write_runtime(&root, VERSION);
-    regenerate(&root).unwrap();
+    assert!(!run(&root, "generate", 0).contains("different runtime"));
 }
 
 #[test]
-fn a_version_rises_unless_it_is_saved() {
+fn the_version_rises_with_every_source() {
     let root = grpc_project("older-version");
-    pin(&root, "version = '0.1.6'");
-    lock(&root, "counterpart-grpc", "0.1.6", REGISTRY);
-    regenerate(&root).unwrap();
-    assert!(read(&root, "api/Cargo.toml").contains(&format!("{{ version = \"{VERSION}\"")));
-
-    append(&root, "api/counterpart.toml", "runtime = '>=0.1.5'\n");
-    assert_refused(&root, "run `cargo update`");
-
-    // Cargo replaces an entry that the requirement excludes.
-    lock(&root, "counterpart-grpc", "0.1.4", REGISTRY);
-    regenerate(&root).unwrap();
+    for source in [String::new(), format!(", git = '{URL}'"), format!(", git = '{URL}', rev = 'a'")]
+    {
+        pin(&root, &format!("version = '0.1.6'{source}"));
+        regenerate(&root).unwrap();
+        let expected = format!("{{ version = '{VERSION}'{source} }}").replace('\'', "\"");
+        assert!(read(&root, "api/Cargo.toml").contains(&expected), "{source}");
+    }
 }
 
 #[test]
@@ -118,63 +70,6 @@ fn a_saved_requirement_that_excludes_the_generator_only_stops_generate() {
 }
 
 #[test]
-fn the_workspace_can_hold_a_version_back() {
-    let patch = "[patch.crates-io]\ncounterpart-grpc.path = 'old/runtime-grpc'";
-    let renamed =
-        "[patch.crates-io]\na = { package = 'counterpart-grpc', path = 'old/runtime-grpc' }";
-    let cases = [
-        ("Cargo.toml", patch),
-        ("Cargo.toml", renamed),
-        (".cargo/config.toml", patch),
-        ("Cargo.toml", "[workspace.dependencies]\ncounterpart-grpc = '=0.1.6'"),
-    ];
-    for (index, (file, table)) in cases.into_iter().enumerate() {
-        let root = grpc_project(&format!("older-held-{index}"));
-        pin(&root, "version = '0.1.6'");
-        append(&root, file, table);
-        assert_refused(&root, &format!(" in `{file}`"));
-    }
-}
-
-#[test]
-fn a_patch_replaces_a_git_pin() {
-    let root = grpc_project("older-patch");
-    pin(&root, &format!("git = '{URL}', rev = 'v0.1.6'"));
-    let patch =
-        format!("[patch.'{URL}']\ncounterpart-grpc = {{ git = '{URL}-fork', branch = 'a' }}");
-    append(&root, "Cargo.toml", &patch);
-    let fork = format!("git+{URL}-fork?branch=a#aaaa");
-
-    lock(&root, "counterpart-grpc", "0.1.6", &fork);
-    assert_refused(&root, "the runtime's `[patch]` entries in `Cargo.toml`");
-
-    lock(&root, "counterpart-grpc", VERSION, &fork);
-    regenerate(&root).unwrap();
-}
-
-#[test]
-fn one_crate_stops_all_until_the_help_is_followed() {
-    let root = grpc_project("older-refused");
-    write_if_changed(&root.join("pets/counterpart.toml"), "document = '../openapi.yaml'\n");
-    let move_back = format!("generate --output pets --runtime {URL}#aaaa");
-    run(&root, &move_back, 0);
-    lock(&root, "counterpart", "0.1.4", &format!("git+{URL}?rev=aaaa#aaaa"));
-    append(&root, "stock.proto", "message Shelf {}");
-
-    let printed = regenerate(&root).unwrap_err();
-    assert!(printed.contains(&format!("`pets` needs runtime {VERSION}")), "{printed}");
-
-    // A CLI that was built outside its checkout prints a placeholder for its source.
-    if printed.contains("set `runtime = \"URL#COMMIT\"`") {
-        append(&root, "pets/counterpart.toml", &format!("runtime = '{URL}#bbbb'\n"));
-    }
-    let (_, command) = printed.split_once("run `counterpart ").unwrap();
-    run(&root, command.split('`').next().unwrap(), 0);
-    regenerate(&root).unwrap();
-    run(&root, &move_back, 2);
-}
-
-#[test]
 fn a_new_project_is_not_created() {
     for command in [
         "init openapi.yaml",
@@ -186,11 +81,6 @@ fn a_new_project_is_not_created() {
         let root = empty("older-new");
         let before = contents(&root);
 
-        let printed = run(&root, &format!("{command} --runtime {URL}#v0.1.12"), 2);
-        assert!(
-            printed.contains("version 0.1.12") && printed.contains("pass `--runtime "),
-            "{printed}"
-        );
         let printed = run(&root, &format!("{command} --runtime 0.1"), 2);
         assert!(printed.contains(&format!("requires runtime {VERSION}")), "{printed}");
         assert!(contents(&root) == before, "{command}");
@@ -212,6 +102,7 @@ fn write_runtime(root: &Path, version: &str) {
     for suffix in ["", "-grpc"] {
         let manifest = format!("[package]\nname = 'counterpart{suffix}'\nversion.workspace = true");
         write_if_changed(&root.join(format!("old/runtime{suffix}/Cargo.toml")), &manifest);
+        write_if_changed(&root.join(format!("old/runtime{suffix}/src/lib.rs")), "");
     }
 }
 
@@ -221,11 +112,6 @@ fn pin(root: &Path, source: &str) {
     let line = manifest.lines().find(|line| line.starts_with("counterpart-grpc")).unwrap();
     let manifest = manifest.replace(line, &format!("counterpart-grpc = {{ {source} }}"));
     write_if_changed(&root.join("api/Cargo.toml"), &manifest);
-}
-
-fn lock(root: &Path, name: &str, version: &str, source: &str) {
-    let text = format!("[[package]]\nname = '{name}'\nversion = '{version}'\nsource = '{source}'");
-    write_if_changed(&root.join("Cargo.lock"), &text);
 }
 
 fn append(root: &Path, file: &str, text: &str) {

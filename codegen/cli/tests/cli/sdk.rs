@@ -114,7 +114,6 @@ fn metadata_alone_does_not_make_a_crate_publishable() {
     assert_eq!(manifest["package"]["description"].as_str(), Some("a \"b\"\n\n[dependencies]\n"));
     assert_eq!(manifest["package"]["version"]["workspace"].as_bool(), Some(true));
     assert_eq!(manifest["package"]["publish"].as_bool(), Some(false));
-    assert_eq!(manifest["dependencies"]["counterpart"].get("version"), None);
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn a_version_is_only_named_silently_by_a_command_from_the_registry() {
     assert!(read(&root, "api/Cargo.toml").contains("/My Code (1)/codegen/runtime\""));
 
     write_if_changed(&manifest, &runtime.replace(VERSION, "0.1.0"));
-    assert!(run(&root, "generate --workspace", 2).contains("uses version 0.1.0 in "));
+    assert!(run(&root, "generate --workspace", 0).contains("generator: version 0.1.0 in "));
 }
 
 #[test]

@@ -98,6 +98,8 @@ impl Manifest<'_> {
                     ["version = \"0.1.0\"", "edition = \"2024\"", "publish = false"]
                         .map(str::to_owned),
                 );
+                // The generator shares its oldest Rust with the runtimes.
+                lines.push(format!("rust-version = {}", toml(env!("CARGO_PKG_RUST_VERSION"))));
             }
         }
         // Generated crates have no tests. Without these lines, `cargo test` in a workspace would
@@ -220,15 +222,19 @@ impl Runtime {
     }
 }
 
-/// The keys of a dependency for its source: `version = "0.1"`.
+/// The keys of a dependency for its source: `version = "0.3.0", path = "../runtime"`.
+///
+/// With a version next to a path or a repository, Cargo refuses an older runtime, and the crate can
+/// be published.
 pub(crate) fn source(runtime: &Runtime) -> String {
-    match runtime {
-        Runtime::Workspace => "workspace = true".to_owned(),
+    let location = match runtime {
+        Runtime::Workspace => return "workspace = true".to_owned(),
+        Runtime::Version(version) => return format!("version = {}", toml(version)),
         Runtime::Path(path) => format!("path = {}", toml(path)),
-        Runtime::Version(version) => format!("version = {}", toml(version)),
         Runtime::Git { url, revision: None } => format!("git = {}", toml(url)),
         Runtime::Git { url, revision: Some(revision) } => {
             format!("git = {}, rev = {}", toml(url), toml(revision))
         }
-    }
+    };
+    format!("version = {}, {location}", toml(env!("CARGO_PKG_VERSION")))
 }

@@ -81,7 +81,7 @@ fn a_stored_option_leaves_the_version_of_kubernetes_to_the_program() {
     upgrade(&sample, "backups");
 
     let manifest = sample.read("backups/Cargo.toml");
-    assert!(manifest.contains("counterpart-kube-any-version"), "{manifest}");
+    assert!(manifest.contains("counterpart-kube") && !manifest.contains("latest"), "{manifest}");
 }
 
 #[test]

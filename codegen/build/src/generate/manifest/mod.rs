@@ -18,16 +18,12 @@ use self::publishing_notes::publishing_notes;
 use self::text::ManifestText;
 use super::Output;
 use crate::product::Generation;
-use crate::read::{Language, Reading};
-use crate::runtime_pin::RUNTIMES;
+use crate::read::Reading;
 use crate::settings::{Settings, UsageError, sdk};
 
 /// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by
 /// itself.
 const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
-
-/// The `rust-version` that the generator shares with the runtimes, and so with generated crates.
-const OLDEST_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
 
 impl Generation {
     /// Returns notes on what to do or know before publishing the crate. The list is empty unless
@@ -49,9 +45,6 @@ pub(super) fn complete(
         return Ok(());
     };
     dependencies::add(settings, file)?;
-    if reading.language == Language::OpenApi && !settings.is_for_progenitor() {
-        set_rust_version(file);
-    }
     if !settings.is_sdk && settings.package.is_empty() {
         return Ok(());
     }
@@ -67,20 +60,10 @@ pub(super) fn complete(
         if !settings.package.contains_key("include") {
             manifest.set("package", "include", include);
         }
-        add_runtime_version(&mut manifest);
         output.details.publishing_notes = publishing_notes(&manifest.parsed());
     }
     file.text = manifest.text();
     Ok(())
-}
-
-/// States the oldest Rust that compiles the crate, unless it inherits a version.
-fn set_rust_version(file: &mut File) {
-    let mut manifest = ManifestText::new(&file.text);
-    if manifest.parsed().get("package").is_some_and(|keys| keys.get("rust-version").is_none()) {
-        manifest.set("package", "rust-version", OLDEST_RUST);
-        file.text = manifest.text();
-    }
 }
 
 fn can_be_published(manifest: &toml::Table) -> bool {
@@ -99,19 +82,4 @@ fn packaged_paths(generated: &[File]) -> Vec<String> {
     let mut names: BTreeSet<&str> = needed.collect();
     names.extend(OWN_FILES);
     names.into_iter().map(|name| format!("/{name}")).collect()
-}
-
-/// A package takes its dependencies from the registry, so cargo refuses one that has only a folder
-/// or a git repository.
-fn add_runtime_version(manifest: &mut ManifestText) {
-    // Cargo also checks the version against the directory or repository.
-    let version = env!("CARGO_PKG_VERSION");
-    for line in manifest.lines_mut("dependencies") {
-        let Some((name, source)) = line.split_once(" = { ") else { continue };
-        if RUNTIMES.iter().any(|(runtime, _)| *runtime == name)
-            && (source.starts_with("path = ") || source.starts_with("git = "))
-        {
-            *line = format!("{name} = {{ version = \"{version}\", {source}");
-        }
-    }
 }

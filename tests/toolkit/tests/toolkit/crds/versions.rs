@@ -3,11 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{Build, KubernetesVersion, Layout, Membership, Package, Runtime, write};
-use counterpart_test_support::cargo::{cargo, nested_cargo};
+use counterpart_test_support::cargo::nested_cargo;
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
-use serde_json::{Value, json};
 
 fn things() -> Build {
     Build::new(root().join("tests/toolkit/crds/fixtures/things.yaml"))
@@ -72,31 +71,5 @@ fn modules_cannot_choose() {
         .generate(&mut |_| ())
         .err()
         .unwrap();
-    assert!(refusal.to_string().contains("depend on `counterpart-kube-any-version`"), "{refusal}");
-}
-
-/// The parts of a manifest that decide how its library is compiled.
-fn essentials(folder: &str, name: &str) -> Value {
-    let metadata = run(cargo()
-        .args(["metadata", "--no-deps", "--format-version=1"])
-        .current_dir(root().join(folder)));
-    let metadata: Value = metadata.parse().unwrap();
-    let package = metadata["packages"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|package| package["name"] == name)
-        .unwrap();
-    let mut dependencies = package["dependencies"].as_array().unwrap().clone();
-    dependencies.retain(|dependency| dependency["kind"].is_null());
-    let keys = ["version", "edition", "rust_version", "license", "features"];
-    json!({ "dependencies": dependencies, "package": keys.map(|key| &package[key]) })
-}
-
-#[test]
-fn the_two_packages_of_the_runtime_differ_only_in_the_version() {
-    let latest = essentials("codegen/runtime-kube", "counterpart-kube").to_string();
-    let any =
-        essentials("codegen/runtime-kube/any-version", "counterpart-kube-any-version").to_string();
-    assert_eq!(latest.replace("[\"latest\"]", "[]"), any);
+    assert!(refusal.to_string().contains("set `default-features = false`"), "{refusal}");
 }

@@ -88,7 +88,7 @@ pub(crate) struct Mock {
 }
 
 fn address(text: &str) -> Result<SocketAddr, &'static str> {
-    let port = text.strip_prefix("localhost:").unwrap_or(text).parse::<u16>();
+    let port = text.trim_prefix("localhost:").parse::<u16>();
     let address = port.map(|port| (Ipv4Addr::LOCALHOST, port).into()).or_else(|_| text.parse());
     address.map_err(|_| "expected a port, or an IP address and port such as `127.0.0.1:4010`")
 }

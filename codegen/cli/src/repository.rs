@@ -28,7 +28,7 @@ pub(crate) fn is_submodule(path: &Path) -> bool {
 /// Returns true if the repository at `top` ignores a path below it, and tracks nothing there.
 pub(crate) fn is_ignored_by(top: &Path, path: &Path) -> bool {
     // Without the `./`, git would take a leading colon for a pathspec's magic.
-    let relative = Path::new(".").join(path.strip_prefix(top).unwrap_or(path));
+    let relative = Path::new(".").join(path.trim_prefix(top));
     let ask = |arguments: &[&str]| {
         // A `.git` from a third party's archive could name any program as its file system monitor.
         let mut git = Command::new("git");

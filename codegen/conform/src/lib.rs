@@ -100,8 +100,8 @@
 // Validating a JSON value, deriving invalid values and finding a contract's resources are in
 // `counterpart-values`. The command's flags are in `codegen/cli/src/conform.rs`.
 
-cfg_if::cfg_if! {
-    if #[cfg(feature = "http-no-provider")] {
+cfg_select! {
+    feature = "http-no-provider" => {
         mod campaign;
         mod changes;
         mod client;
@@ -134,6 +134,7 @@ cfg_if::cfg_if! {
         mod variation;
         mod wire;
     }
+    _ => {}
 }
 
 pub use counterpart_values::{

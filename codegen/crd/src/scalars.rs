@@ -96,7 +96,7 @@ impl std::fmt::Display for Scalar {
 
 /// Converts an integer such as `0644`, `-0x1F` or `0b11`.
 fn in_decimal(text: &str) -> Option<String> {
-    let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let unsigned = text.trim_prefix(['+', '-']);
     let rest = unsigned.strip_prefix('0')?;
     let (radix, digits) = match rest.split_at_checked(1)? {
         ("b" | "B", digits) => (2, digits),

@@ -114,7 +114,7 @@ impl<'d> Search<'_, 'd> {
             }
             _ => text,
         };
-        let value = value.strip_prefix(&format!("{}=", parameter.name.wire)).unwrap_or(value);
+        let value = value.trim_prefix(&format!("{}=", parameter.name.wire));
         typed(&self.requests, &parameter.ty, &percent_decoded(value)).is_some()
     }
 

@@ -88,9 +88,7 @@ pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
     let existing =
         absolute.ancestors().find_map(|folder| Some((folder, folder.canonicalize().ok()?)));
     let (start, rest) = match &existing {
-        Some((folder, resolved)) => {
-            (resolved.clone(), absolute.strip_prefix(folder).unwrap_or(&absolute))
-        }
+        Some((folder, resolved)) => (resolved.clone(), absolute.trim_prefix(folder)),
         None => (PathBuf::new(), absolute.as_path()),
     };
     Ok(normalize(&start.join(rest)))

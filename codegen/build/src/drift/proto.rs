@@ -137,7 +137,7 @@ fn error_changes(old: &str, new: &str) -> Vec<Change> {
     let [before, after] = [old, new].map(error_enums);
     for (name, new) in &after {
         let Some(old) = before.get(name) else { continue };
-        let method = name.strip_suffix("Error").unwrap_or(name);
+        let method = name.trim_suffix("Error");
         let found = list_changes([old.as_deref(), new.as_deref()], removal).into_iter();
         changes.extend(
             found.map(|(rule, sentence)| Change::new(rule, *name, sentence).operations([method])),

@@ -61,9 +61,7 @@ fn read_type<'t>(text: &'t str, paths: &mut Vec<&'t str>) -> Option<&'t str> {
     if is_constant {
         return Some(rest);
     }
-    if paths.len() == MOST_PATHS
-        || !path.strip_prefix("::").unwrap_or(path).split("::").all(is_name)
-    {
+    if paths.len() == MOST_PATHS || !path.trim_prefix("::").split("::").all(is_name) {
         return None;
     }
     paths.push(path);
@@ -78,7 +76,7 @@ fn read_type<'t>(text: &'t str, paths: &mut Vec<&'t str>) -> Option<&'t str> {
 }
 
 fn is_name(name: &str) -> bool {
-    is_identifier(name.strip_prefix("r#").unwrap_or(name)) && !is_among(name, KEYWORDS)
+    is_identifier(name.trim_prefix("r#")) && !is_among(name, KEYWORDS)
 }
 
 fn is_among(name: &str, list: &str) -> bool {

@@ -278,7 +278,7 @@ pub fn with_relative_paths(paths: &[PathBuf]) -> io::Result<Vec<File>> {
 
 /// With `/` between folders.
 pub(crate) fn path_below(path: &Path, folder: &Path) -> String {
-    let below = path.strip_prefix(folder).unwrap_or(path);
+    let below = path.trim_prefix(folder);
     let names: Vec<_> = below.iter().map(|name| name.to_string_lossy()).collect();
     names.join("/")
 }

@@ -20,7 +20,7 @@ pub fn is_reserved_file_name(stem: &str) -> bool {
 
 /// The inverse of [`folder_name`].
 pub(crate) fn module_name(folder: &str) -> &str {
-    folder.strip_suffix(SUFFIX).unwrap_or(folder)
+    folder.trim_suffix(SUFFIX)
 }
 
 pub(crate) fn avoid(files: &mut [File]) {
@@ -55,7 +55,7 @@ fn folder_name(module: &str) -> String {
 /// Puts `#[path]` in front of a line such as `pub mod aux;`.
 fn declared(line: &str, children: &str) -> String {
     let declaration = line.trim_end().trim_start_matches("pub(crate) ").trim_start_matches("pub ");
-    let name = declaration.strip_prefix("mod ").and_then(|rest| rest.strip_suffix(';'));
+    let name = declaration.strip_circumfix("mod ", ';');
     match name.filter(|name| is_reserved_file_name(name)) {
         Some(name) => format!("#[path = \"{children}{name}{SUFFIX}/mod.rs\"]\n{line}"),
         None => line.to_owned(),

@@ -138,6 +138,6 @@ pub(super) fn formatted(code: &str, folder: &Path) -> String {
 /// Like [`formatted`], for the inside of an `impl`.
 pub(super) fn formatted_methods(code: &str, folder: &Path) -> String {
     let whole = formatted(&format!("impl Handlers {{\n{code}}}\n"), folder);
-    let inside = whole.strip_prefix("impl Handlers {\n").and_then(|rest| rest.strip_suffix("}\n"));
+    let inside = whole.strip_circumfix("impl Handlers {\n", "}\n");
     inside.unwrap_or(code).to_owned()
 }

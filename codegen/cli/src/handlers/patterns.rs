@@ -74,7 +74,7 @@ fn body_statements(
     request: &str,
     spell: &mut Spelling<'_>,
 ) -> Vec<String> {
-    let optional = body.ty.strip_prefix("Option<").and_then(|rest| rest.strip_suffix('>'));
+    let optional = body.ty.strip_circumfix("Option<", '>');
     let written = optional.unwrap_or(&body.ty);
     let variants = api.structs().variants(&crate_path(written)).iter();
     let variants = variants.map(|(name, payload)| (Some(name), payload.as_str()));

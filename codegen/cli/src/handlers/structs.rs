@@ -128,7 +128,7 @@ fn read_variants(indent: &str, lines: &mut Lines<'_>) -> Vec<(String, String)> {
 /// Returns the module that exports a file's items. Each proto package has its own module, while
 /// the top-level modules of an HTTP crate export everything below them.
 fn public_module(file: &File, language: Language) -> Option<String> {
-    let path = file.path.strip_prefix("src/")?.strip_suffix(".rs")?;
+    let path = file.path.strip_circumfix("src/", ".rs")?;
     let depth = if language == Language::Proto { usize::MAX } else { 1 };
     Some(path.trim_end_matches("/mod").split('/').take(depth).collect::<Vec<_>>().join("::"))
 }

@@ -26,7 +26,7 @@ pub(super) fn vendor(
     }
 
     let imports = project.join(IMPORTS);
-    let imports = imports.strip_prefix(".").unwrap_or(&imports);
+    let imports = imports.trim_prefix(".");
     let can_commit_copies = !imports.exists() || is_in_clone(imports, &root);
     let mut remaining: Vec<&ContractFile> =
         generation.contract_files().iter().filter(|file| file.role != Role::Entry).collect();

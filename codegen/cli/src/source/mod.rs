@@ -373,7 +373,7 @@ fn located(argument: &Path, includes: &[PathBuf]) -> PathBuf {
 fn with_prefix(text: &str, folder: &Path, prefix: &str) -> String {
     // Paths below the current folder can be relative.
     let current = Path::new(".").canonicalize().unwrap_or_default();
-    let spellings = [folder, folder.strip_prefix(current).unwrap_or(folder)];
+    let spellings = [folder, folder.trim_prefix(current)];
     let replace =
         |text: String, form: &Path| text.replace(&form.join("").display().to_string(), prefix);
     spellings.into_iter().fold(text.to_owned(), replace)

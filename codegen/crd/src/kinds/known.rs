@@ -101,11 +101,11 @@ impl Table {
 
     /// Whether a type can hold the values of a schema.
     fn holds(&self, ty: &str, schema: &Schema) -> bool {
-        if let Some(item) = ty.strip_prefix('[').and_then(|ty| ty.strip_suffix(']')) {
+        if let Some(item) = ty.strip_circumfix('[', ']') {
             return schema.ty == Some("array")
                 && schema.items.as_ref().is_some_and(|items| self.holds(item, items));
         }
-        if let Some(value) = ty.strip_prefix('{').and_then(|ty| ty.strip_suffix('}')) {
+        if let Some(value) = ty.strip_circumfix('{', '}') {
             return schema.properties.is_empty()
                 && schema.others.as_ref().is_some_and(|others| self.holds(value, others));
         }

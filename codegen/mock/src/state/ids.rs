@@ -177,14 +177,14 @@ fn new_id(
 /// Whether a property identifies the resource itself: `id`, `uuid` or `todoId`.
 pub(super) fn is_own_id(kind: &Kind, name: &str) -> bool {
     let name = stem(name);
-    let word = name.strip_prefix(&kind.path.noun).unwrap_or(&name);
+    let word = name.trim_prefix(&kind.path.noun);
     !kind.is_singleton() && ["id", "uuid", "guid", "uid"].contains(&word)
 }
 
 /// Whether a property has the id of a parent: `userId` or `parentUserId`, but not `reviewerUserId`.
 pub(super) fn names_parent(parent: &ItemPath, name: &str) -> bool {
     let name = stem(name);
-    let name = name.strip_prefix("parent").unwrap_or(&name);
+    let name = name.trim_prefix("parent");
     name != parent.noun
         && (name.starts_with(&parent.noun) || name == parent.key)
         && parent.is_referred_by(name)

@@ -48,8 +48,8 @@ impl Facts<'_, '_> {
             return Some(Vec::from_iter(is_sent.then(|| links.join(", "))));
         }
 
-        let name = name.strip_prefix('x').unwrap_or(&name);
-        let name = name.strip_prefix("pagination").unwrap_or(name);
+        let name = name.trim_prefix('x');
+        let name = name.trim_prefix("pagination");
         let fact = self.fact(name, &field.ty, false)?;
         let value = self.value(fact, &field.ty, field.presence == Presence::Required)?;
         Some(Vec::from_iter(scalar(&value)))
@@ -170,7 +170,7 @@ impl Facts<'_, '_> {
     /// The URL, the cursor or the number of another page.
     fn neighbour(&self, name: &str, ty: &Type) -> Option<Fact> {
         let page = self.page;
-        let name = name.strip_prefix("odata").unwrap_or(name);
+        let name = name.trim_prefix("odata");
         let cursors = [
             "cursor",
             "endcursor",
@@ -196,7 +196,7 @@ impl Facts<'_, '_> {
                 .find_map(|(start, relation)| Some((*relation, name.strip_prefix(start)?)))?
         };
 
-        let rest = rest.strip_prefix("page").unwrap_or(rest);
+        let rest = rest.trim_prefix("page");
         let format = if let Type::Text(text) = ty { text.format } else { None };
         let has_format = matches!(format, Some(Format::Uri | Format::UriReference));
         let is_url = ["url", "uri", "link", "href"].contains(&rest) || has_format;
@@ -255,6 +255,5 @@ impl Facts<'_, '_> {
 }
 
 fn is_direction(name: &str) -> bool {
-    ["next", "prev", "previous", "first", "last"]
-        .contains(&name.strip_suffix("page").unwrap_or(name))
+    ["next", "prev", "previous", "first", "last"].contains(&name.trim_suffix("page"))
 }

@@ -48,10 +48,10 @@ impl Decimal {
     pub fn try_parse(text: &str) -> Option<Self> {
         let is_digits =
             |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-        let unsigned = text.strip_prefix('-').unwrap_or(text);
+        let unsigned = text.trim_prefix('-');
         let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
         let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
-        let exponent = exponent.strip_prefix(['+', '-']).unwrap_or(exponent);
+        let exponent = exponent.trim_prefix(['+', '-']);
         [whole, fraction, exponent].into_iter().all(is_digits).then(|| Self::parse(text))
     }
 
@@ -154,7 +154,7 @@ fn divides_long(divisor: &[u8], digits: &[u8], zeros: u64) -> bool {
 fn exponent_of(text: &str) -> i64 {
     let (negative, digits) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
-        None => (false, text.strip_prefix('+').unwrap_or(text)),
+        None => (false, text.trim_prefix('+')),
     };
     let size = digits.parse().unwrap_or(i64::MAX).min(i64::from(i32::MAX));
     if negative { -size } else { size }

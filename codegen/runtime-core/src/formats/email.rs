@@ -36,7 +36,7 @@ fn is_any_form(text: &str) -> bool {
 }
 
 fn is_local_part(text: &str) -> bool {
-    if let Some(quoted) = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+    if let Some(quoted) = text.strip_circumfix('"', '"') {
         return is_quoted(quoted);
     }
     let is_atom = |c: char| !c.is_ascii() || ATOM.contains_char(c);
@@ -56,7 +56,7 @@ fn is_quoted(text: &str) -> bool {
 }
 
 fn is_domain(text: &str) -> bool {
-    if let Some(address) = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+    if let Some(address) = text.strip_circumfix('[', ']') {
         return address.strip_prefix("IPv6:").map_or_else(|| is_ipv4(address), is_ipv6);
     }
     if text.is_ascii() { is_hostname(text) } else { text.split('.').all(|label| !label.is_empty()) }

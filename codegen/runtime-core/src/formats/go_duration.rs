@@ -9,7 +9,7 @@ const FRACTION_DIGITS: usize = 18;
 /// and beyond about 292 years.
 pub fn nanoseconds(text: &str) -> Option<i64> {
     let is_numeric = |c: char| c.is_ascii_digit() || c == '.';
-    let mut rest = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let mut rest = text.trim_prefix(['+', '-']);
     if rest == "0" {
         return Some(0);
     }

@@ -17,7 +17,7 @@ pub fn is_ipv6(text: &str) -> bool {
 ///
 /// Names below `localhost` do not count, since a resolver may look them up on the network.
 pub fn is_loopback(host: &str) -> bool {
-    let address = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(host);
+    let address = host.strip_circumfix('[', ']').unwrap_or(host);
     host == "localhost" || address.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 

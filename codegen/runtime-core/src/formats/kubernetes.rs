@@ -56,9 +56,7 @@ pub fn allows(format: &str, text: &str) -> bool {
         "uuid4" => fits(text, "xxxxxxxx_xxxx_4xxx_vxxx_xxxxxxxxxxxx"),
         "uuid5" => fits(text, "xxxxxxxx_xxxx_5xxx_vxxx_xxxxxxxxxxxx"),
         "bsonobjectid" => is_hex(text, 24),
-        "hexcolor" => {
-            [3, 6].into_iter().any(|length| is_hex(text.strip_prefix('#').unwrap_or(text), length))
-        }
+        "hexcolor" => [3, 6].into_iter().any(|length| is_hex(text.trim_prefix('#'), length)),
         "ssn" => fits(&text.replace(' ', "-"), "ddd_dd_dddd"),
         "k8sshortname" => text.len() <= 63 && is_name(text),
         "k8slongname" => text.len() <= 253 && text.split('.').all(is_name),
@@ -150,7 +148,7 @@ fn fits(text: &str, template: &str) -> bool {
         'd' => rest.strip_prefix(|c: char| c.is_ascii_digit()),
         'x' => rest.strip_prefix(|c: char| c.is_ascii_hexdigit()),
         'v' => rest.strip_prefix(['8', '9', 'a', 'b', 'A', 'B']),
-        '_' => Some(rest.strip_prefix('-').unwrap_or(rest)),
+        '_' => Some(rest.trim_prefix('-')),
         literal => rest.strip_prefix(literal),
     });
     rest == Some("")

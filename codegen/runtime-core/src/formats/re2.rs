@@ -204,7 +204,7 @@ impl Translator<'_> {
         let (name, rest) = named.ok_or("`\\p` needs the name of a class")?;
         self.rest = rest;
         let letter = if name.starts_with('^') == negation.is_empty() { 'P' } else { 'p' };
-        self.out.push_str(&format!(r"\{letter}{{{}}}", name.strip_prefix('^').unwrap_or(name)));
+        self.out.push_str(&format!(r"\{letter}{{{}}}", name.trim_prefix('^')));
         Ok(true)
     }
 
@@ -257,7 +257,7 @@ impl Translator<'_> {
             // `regex` would read an unknown name as a list of characters.
             let known = "alnum alpha ascii blank cntrl digit graph lower print punct space upper \
                          word xdigit";
-            if !known.split(' ').any(|known| known == name.strip_prefix('^').unwrap_or(name)) {
+            if !known.split(' ').any(|known| known == name.trim_prefix('^')) {
                 return Err("a POSIX class is unknown");
             }
             self.out.push_str(&format!("[:{name}:]"));

@@ -20,7 +20,7 @@ fn is_literal(text: &str) -> bool {
 }
 
 fn is_expression(text: &str) -> bool {
-    text.strip_prefix(|c| "+#./;?&".contains(c)).unwrap_or(text).split(',').all(is_variable)
+    text.trim_prefix(|c| "+#./;?&".contains(c)).split(',').all(is_variable)
 }
 
 /// A name, which `*` (explode) or `:3` (prefix length) can follow.

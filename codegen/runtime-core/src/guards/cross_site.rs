@@ -62,7 +62,7 @@ impl TrustedOrigins {
     /// Adds an origin such as `https://app.example`.
     pub fn add(&mut self, origin: &str) -> Result<(), InvalidOrigin> {
         let lowercase = origin.trim().to_ascii_lowercase();
-        let text = lowercase.strip_suffix('/').unwrap_or(&lowercase);
+        let text = lowercase.trim_suffix('/');
         let is_host_byte = |byte: u8| byte.is_ascii_alphanumeric() || b"-._:[]".contains(&byte);
         let (scheme, _) = text
             .split_once("://")
@@ -72,7 +72,7 @@ impl TrustedOrigins {
 
         // Browsers omit the default port.
         let default_port = if scheme == "http" { ":80" } else { ":443" };
-        self.0.push(text.strip_suffix(default_port).unwrap_or(text).to_owned());
+        self.0.push(text.trim_suffix(default_port).to_owned());
         Ok(())
     }
 

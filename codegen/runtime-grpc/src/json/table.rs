@@ -159,7 +159,7 @@ impl Tables {
 
     /// Finds a message by its full name, which may start with a dot.
     pub(super) fn named(&self, name: &str) -> Option<&Table> {
-        self.at(self.index(name.strip_prefix('.').unwrap_or(name))?)
+        self.at(self.index(name.trim_prefix('.'))?)
     }
 
     fn index(&self, full_name: &str) -> Option<usize> {

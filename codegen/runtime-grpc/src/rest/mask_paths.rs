@@ -137,7 +137,7 @@ impl Scope {
 
 /// The paths in the text of a mask, which can end with a comma.
 pub(super) fn paths(text: &str) -> impl Iterator<Item = &str> {
-    let text = (!text.is_empty()).then(|| text.strip_suffix(',').unwrap_or(text));
+    let text = (!text.is_empty()).then(|| text.trim_suffix(','));
     text.into_iter().flat_map(|text| split(text, ','))
 }
 
@@ -160,7 +160,7 @@ pub(super) fn snake_case(name: &str) -> String {
 }
 
 fn is_well_formed(segment: &str) -> bool {
-    match segment.strip_prefix(QUOTE).and_then(|rest| rest.strip_suffix(QUOTE)) {
+    match segment.strip_circumfix(QUOTE, QUOTE) {
         Some(inside) => inside.split("``").all(|part| !part.contains(QUOTE)),
         None => !segment.is_empty() && !segment.contains(QUOTE),
     }

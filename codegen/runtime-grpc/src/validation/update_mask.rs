@@ -94,7 +94,7 @@ fn names_field(segment: &str, name: &str) -> bool {
 }
 
 fn names_key(segment: &str, key: &Subscript) -> bool {
-    let text = match segment.strip_prefix(QUOTE).and_then(|rest| rest.strip_suffix(QUOTE)) {
+    let text = match segment.strip_circumfix(QUOTE, QUOTE) {
         Some(inside) => inside.replace("``", "`"),
         None => segment.to_owned(),
     };

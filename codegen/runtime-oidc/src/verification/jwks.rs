@@ -21,7 +21,7 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Vec<(String, PublicKey)>, InvalidKey
     if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
         return Err(broken("the key set is encoded in UTF-16; save it as UTF-8"));
     }
-    let set = json::parse_object(bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes))
+    let set = json::parse_object(bytes.trim_prefix(BYTE_ORDER_MARK))
         .ok_or_else(|| broken("the key set is not a JSON object, or contains a name twice"))?;
     let Some(Value::Array(list)) = set.get("keys") else {
         return Err(broken("the key set has no array `keys`"));

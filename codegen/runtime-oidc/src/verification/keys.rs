@@ -29,7 +29,7 @@ impl Secret {
     /// Takes the content of a secret file. A byte order mark and one line end are not part of the
     /// secret.
     pub fn parse(bytes: &[u8]) -> Result<Self, InvalidKeys> {
-        let line = bytes.strip_suffix(b"\n").unwrap_or(bytes);
+        let line = bytes.trim_suffix(b"\n");
         if line.len() < MIN_SECRET {
             let length = line.len();
             return Err(InvalidKeys(format!(
@@ -37,7 +37,7 @@ impl Secret {
             )));
         }
         let text = bytes.strip_suffix(b"\r\n").unwrap_or(line);
-        let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
+        let text = text.trim_prefix(BYTE_ORDER_MARK);
         let key = |bytes| hmac::Key::new(hmac::HMAC_SHA256, bytes);
         if text == line || text.len() < MIN_SECRET {
             return Ok(Self { key: key(line), whole_line: None });

@@ -233,7 +233,7 @@ pub(super) fn is_web_page(body: &[u8]) -> bool {
 
     let start = body.get(..SEARCHED_BYTES).unwrap_or(body);
     let has = |tag: &[u8]| start.windows(tag.len()).any(|text| text.eq_ignore_ascii_case(tag));
-    let markup = start.strip_prefix("\u{feff}".as_bytes()).unwrap_or(start).trim_ascii_start();
+    let markup = start.trim_prefix("\u{feff}".as_bytes()).trim_ascii_start();
     markup.starts_with(b"<") && (has(b"<!doctype html") || has(b"<html"))
 }
 

@@ -118,5 +118,5 @@ impl Decoding<'_> {
 }
 
 fn starts_with_markup(body: &[u8]) -> bool {
-    body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii_start().starts_with(b"<")
+    body.trim_prefix("\u{feff}".as_bytes()).trim_ascii_start().starts_with(b"<")
 }

@@ -55,7 +55,7 @@ pub(super) fn one_line(text: &str, longest: usize) -> String {
 /// Returns true for a text such as `Not found.` or `404: Not Found`, which adds nothing to its
 /// status.
 pub(super) fn repeats_status(text: &str, status: StatusCode) -> bool {
-    let words = text.strip_prefix(status.as_str()).unwrap_or(text).trim_matches([' ', ':', '.']);
+    let words = text.trim_prefix(status.as_str()).trim_matches([' ', ':', '.']);
     words.is_empty() || status.canonical_reason().is_some_and(|own| own.eq_ignore_ascii_case(words))
 }
 

@@ -13,7 +13,7 @@ pub(crate) struct CallName {
 impl CallName {
     /// The name with which the generated types of the operation begin.
     pub(crate) fn operation(&self) -> &'static str {
-        self.spec.name.strip_suffix("Request").unwrap_or(self.spec.name)
+        self.spec.name.trim_suffix("Request")
     }
 }
 

@@ -261,7 +261,7 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
 /// Sorts the parts `name[0]`, `name[1]` and so on; `None` if they have other names.
 fn by_number(own: Vec<Raw>) -> Option<Vec<Raw>> {
     deep::numbered(own.into_iter().map(|raw| {
-        let number = raw.brackets.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+        let number = raw.brackets.strip_circumfix('[', ']');
         (number.unwrap_or_default().to_owned().into(), raw)
     }))
 }
@@ -370,7 +370,7 @@ fn json_of(format: Format, rule: &PartRule, text: &str) -> Result<Option<String>
 /// The items in a repeated part, separated by commas; `None` for an empty list. Many clients send a
 /// list in one part.
 fn items_of<'j>(rule: &PartRule, json: &'j str) -> Option<&'j str> {
-    let listed = json.trim_ascii().strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    let listed = json.trim_ascii().strip_circumfix('[', ']');
     Some(listed.filter(|_| rule.takes_lists).unwrap_or(json))
         .filter(|items| !items.trim_ascii().is_empty())
 }

@@ -14,7 +14,7 @@ pub(crate) fn scalar(value: Value<'_>) -> Option<Cow<'_, str>> {
         // them
         _ => {
             let raw = value.tape.raw(value.node);
-            Some(Cow::Borrowed(raw.strip_suffix(".0").unwrap_or(raw)))
+            Some(Cow::Borrowed(raw.trim_suffix(".0")))
         }
     }
 }

@@ -31,7 +31,7 @@ pub struct ItemPath {
 impl ItemPath {
     /// The template of the path that lists and creates these resources.
     pub fn collection(&self) -> &str {
-        self.template.strip_suffix("/{}").unwrap_or(&self.template)
+        self.template.trim_suffix("/{}")
     }
 
     /// Returns true if a name may refer to such a resource: `petId`, `parentPetIds` or `pet`. It
@@ -127,7 +127,7 @@ pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
     for (own, paths) in contract.operations.iter().map(walk) {
         for ItemPath { template, noun, key, .. } in paths {
             // `/buckets/{bucket}/{key}` has a bucket, even if no operation addresses it.
-            let is_resource = matches!(key.strip_prefix(&noun).unwrap_or(&key), "" | "id");
+            let is_resource = matches!(key.trim_prefix(&noun), "" | "id");
             let is_continued =
                 own.strip_prefix(&template).is_some_and(|rest| rest.starts_with("/{}"));
             if is_continued && !is_resource { &mut partial } else { &mut whole }.insert(template);

@@ -164,7 +164,7 @@ impl<'c> Knowledge<'c> {
         }
 
         // Renaming a resource with `newName` may replace another one.
-        let name = name.strip_prefix("new").unwrap_or(&name);
+        let name = name.trim_prefix("new");
         let mut unqualified =
             target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([name]);
         if !unqualified.any(is_name) {

@@ -20,9 +20,9 @@ pub(super) fn readings(value: &Value) -> Vec<String> {
     for item in text.split(',').map(str::trim) {
         readings.push(item.to_owned());
 
-        let unsigned = item.strip_prefix(['-', '+']).unwrap_or(item);
+        let unsigned = item.trim_prefix(['-', '+']);
         let rest = unsigned.trim_start_matches(|c: char| c.is_ascii_digit());
-        let start = item.strip_suffix(rest).unwrap_or(item);
+        let start = item.trim_suffix(rest);
         // The leading digits of a UUID or a hash aren't a number.
         let is_whole_id = rest.contains(char::is_alphabetic) && is_unguessable(item);
         let Some(number) = start.parse::<i128>().ok().filter(|_| !is_whole_id) else { continue };

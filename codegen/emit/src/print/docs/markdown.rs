@@ -155,7 +155,7 @@ fn push_paragraph(rows: &[&str], markers: &str, lines: &mut Vec<Line>) {
     for row in further {
         let mut words = row.trim_start();
         for _ in margin.matches('>') {
-            words = words.strip_prefix('>').unwrap_or(words).trim_start();
+            words = words.trim_prefix('>').trim_start();
         }
         let is_indented = row.len() - words.len() > margin.len();
         match lines.last_mut() {

@@ -7,7 +7,7 @@ use crate::formats::ip_address::{self, is_ipv4};
 
 /// Whether a string is a host name. It can end with a dot, and its last label is not a number.
 pub fn is_hostname(text: &str) -> bool {
-    let name = text.strip_suffix('.').unwrap_or(text);
+    let name = text.trim_suffix('.');
     let last = name.rsplit('.').next().unwrap_or(name);
     name.len() <= 253
         && name.split('.').all(is_label)
@@ -45,7 +45,7 @@ pub fn is_host_and_port(text: &str) -> bool {
 
 /// Whether a string is a host name, an IPv4 address, or an IPv6 address in brackets.
 pub fn is_host(text: &str) -> bool {
-    let in_brackets = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    let in_brackets = text.strip_circumfix('[', ']');
     in_brackets.map_or_else(|| is_hostname(text) || is_ipv4(text), is_ipv6)
 }
 

@@ -24,7 +24,7 @@ pub fn is_protobuf_name(text: &str) -> bool {
 /// Whether a string is the name of a header or pseudo-header. Unlike HTTP, protovalidate allows
 /// commas.
 pub fn is_header_name(text: &str) -> bool {
-    let name = text.strip_prefix(':').unwrap_or(text);
+    let name = text.trim_prefix(':');
     !name.is_empty()
         && name
             .bytes()

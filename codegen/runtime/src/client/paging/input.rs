@@ -39,7 +39,7 @@ impl PageInput {
     /// The value as a whole number. A parameter of `type: number` may be written as `2.0`.
     pub(super) fn number(self, draft: &Draft) -> Option<u64> {
         let text = self.get(draft)?;
-        text.strip_suffix(".0").unwrap_or(&text).parse().ok()
+        text.trim_suffix(".0").parse().ok()
     }
 
     pub(super) fn set(self, draft: &mut Draft, spec: &RequestSpec, value: &Json) {

@@ -344,7 +344,7 @@ impl Writer {
     /// Writes a whole number without `.0`, which servers with a stricter type than their document
     /// refuse.
     fn number(&mut self, text: &str) {
-        self.raw(text.strip_suffix(".0").unwrap_or(text));
+        self.raw(text.trim_suffix(".0"));
     }
 
     /// Writes a constant JSON text.

@@ -229,7 +229,7 @@ impl Draft {
 fn unquoted(json: &[u8]) -> Option<&str> {
     let text = match json {
         [b'"', text @ .., b'"'] if !text.contains(&b'\\') => text,
-        [b't' | b'f' | b'-' | b'0'..=b'9', ..] => json.strip_suffix(b".0").unwrap_or(json),
+        [b't' | b'f' | b'-' | b'0'..=b'9', ..] => json.trim_suffix(b".0"),
         _ => return None,
     };
     str::from_utf8(text).ok()

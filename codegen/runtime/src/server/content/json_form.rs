@@ -29,6 +29,6 @@ pub(crate) fn check(
 
 /// `curl -d` labels JSON as a form, which would decode as an object without any known property.
 fn looks_like_json(body: &[u8]) -> bool {
-    let text = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
+    let text = body.trim_prefix("\u{feff}".as_bytes());
     matches!(text.trim_ascii_start().first(), Some(b'{' | b'['))
 }

@@ -107,7 +107,7 @@ fn lost_empty_segment(prefix: &str, sent: &str, received: &str) -> bool {
     }
 
     // Middleware may have added or removed segments too, so take the longer of two estimates.
-    let prefix = prefix.strip_suffix('/').unwrap_or(prefix);
+    let prefix = prefix.trim_suffix('/');
     let length = usize::max(depth(prefix) + 1, depth(sent).saturating_sub(depth(received)));
     let leading = sent.split_terminator('/').skip(1).take(length);
     count_empty(leading) > count_empty(prefix.split('/').skip(1))

@@ -294,7 +294,7 @@ impl Tree {
         let (path, query) = split_query(template);
         let mut names = Vec::new();
         let mut at = 0;
-        for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
+        for segment in path.trim_prefix('/').split('/') {
             let parts = parts(segment);
             names.extend(parts.iter().filter_map(|part| {
                 if let Part::Parameter(name) = part { Some(*name) } else { None }

@@ -247,7 +247,7 @@ fn add_wildcard(routes: &mut BTreeMap<String, Route>, base: &str, path: &'static
 /// writes it.
 fn shape_and_template(base: &str, path: &'static str) -> (String, String) {
     let (mut shape, mut template) = shape_and_template_of_base(base);
-    for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
+    for segment in path.trim_prefix('/').split('/') {
         let name = parameter(segment);
         if name.is_some() && shape.matches("{}").count() == MOST_PARAMETERS {
             shape.push_str("{*}");

@@ -98,7 +98,7 @@ fn pairs_of_digits(text: &str) -> Option<[u32; 3]> {
         if after.is_empty() {
             return Some(pairs);
         }
-        rest = after.strip_prefix(':').unwrap_or(after);
+        rest = after.trim_prefix(':');
     }
     None
 }
@@ -173,5 +173,5 @@ pub(super) fn ipv4(text: &str) -> Option<Ipv4Addr> {
 
 /// An address in brackets.
 pub(super) fn ipv6(text: &str) -> Option<Ipv6Addr> {
-    text.strip_prefix('[')?.strip_suffix(']')?.parse().ok()
+    text.strip_circumfix('[', ']')?.parse().ok()
 }

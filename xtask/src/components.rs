@@ -472,9 +472,7 @@ impl Component {
         if let Some(path) = std::env::var_os(self.variable).filter(|value| !value.is_empty()) {
             return Some(path.into()).filter(|path: &PathBuf| path.exists());
         }
-        let program = self.program?;
-        let paths = std::env::var_os("PATH")?;
-        std::env::split_paths(&paths).map(|folder| folder.join(program)).find(|path| path.is_file())
+        which::which(self.program?).ok()
     }
 }
 

@@ -110,7 +110,7 @@ pub(crate) fn describe(progress: &Progress) -> String {
 /// The name of an enum value of the contract, without its prefix: `PHASE_ROLLING_BACK` becomes
 /// `rolling-back`.
 pub(crate) fn label(name: &str, prefix: &str) -> String {
-    name.strip_prefix(prefix).unwrap_or(name).to_ascii_lowercase().replace('_', "-")
+    name.trim_prefix(prefix).to_ascii_lowercase().replace('_', "-")
 }
 
 fn phase(phase: Phase) -> String {

@@ -1,7 +1,6 @@
 //! A YAML file that is checked against JSON schemas. All problems are collected with their
 //! positions.
 
-use std::fmt;
 use std::fs::File;
 use std::path::Path;
 
@@ -19,17 +18,9 @@ use crate::reference::{has_reference, join};
 const MAX_FILE_MIB: u64 = 64;
 
 /// All problems of the application file and the catalogue, one a line.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("invalid configuration:\n{}", .0.join("\n"))]
 pub struct InvalidFiles(pub(super) Vec<String>);
-
-impl fmt::Display for InvalidFiles {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("invalid configuration:\n")?;
-        f.write_str(&self.0.join("\n"))
-    }
-}
-
-impl std::error::Error for InvalidFiles {}
 
 pub(super) struct Document {
     name: String,

@@ -230,7 +230,7 @@ pub(crate) fn state_name(location: &Location, application_folder: &Path) -> Stri
         return address.rsplit('@').next().unwrap_or_default().to_owned();
     };
     let path = real_path(path);
-    path.strip_prefix(real_path(application_folder)).unwrap_or(&path).display().to_string()
+    path.trim_prefix(real_path(application_folder)).display().to_string()
 }
 
 /// Resolves the part of a path that exists, since the first plan precedes its state.

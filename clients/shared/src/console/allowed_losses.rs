@@ -48,11 +48,11 @@ impl AllowedLosses {
 
 /// Whether a text is one key in brackets, and not the key of a module with more after it.
 fn is_instance_key(text: &str) -> bool {
-    let Some(key) = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) else {
+    let Some(key) = text.strip_circumfix('[', ']') else {
         return false;
     };
     let unescaped = key.replace(r"\\", "").replace(r#"\""#, "");
-    match unescaped.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+    match unescaped.strip_circumfix('"', '"') {
         Some(content) => !content.contains('"'),
         None => key.parse::<u64>().is_ok(),
     }

@@ -1,9 +1,8 @@
 //! Who runs a command, for the history and for the messages of a lock.
 
 use std::collections::BTreeMap;
-use std::process::Command;
 use std::sync::LazyLock;
-use std::{env, fmt, fs};
+use std::{env, fmt};
 
 use serde::Serialize;
 
@@ -79,23 +78,15 @@ const MAX_LENGTH: usize = 200;
 /// Containers and services often lack the variables.
 fn user() -> String {
     let name = ["USER", "LOGNAME", "USERNAME"].into_iter().find_map(variable);
-    name.or_else(|| output_of("id", "-un")).unwrap_or_else(|| "unknown".to_owned())
+    name.or_else(|| whoami::username().ok()).unwrap_or_else(|| "unknown".to_owned())
 }
 
 fn machine() -> String {
-    let name =
-        fs::read_to_string("/proc/sys/kernel/hostname").ok().and_then(|name| non_empty(&name));
-    name.or_else(|| variable("COMPUTERNAME"))
-        .or_else(|| output_of("uname", "-n"))
-        .unwrap_or_else(|| "unknown".to_owned())
+    whoami::hostname().unwrap_or_else(|_| "unknown".to_owned())
 }
 
 fn variable(name: &str) -> Option<String> {
     non_empty(&env::var(name).ok()?)
-}
-
-fn output_of(program: &str, flag: &str) -> Option<String> {
-    non_empty(&String::from_utf8_lossy(&Command::new(program).arg(flag).output().ok()?.stdout))
 }
 
 fn non_empty(text: &str) -> Option<String> {

@@ -1,18 +1,20 @@
 //! Errors, with advice for the person at the terminal.
 
-use std::fmt;
 use std::path::Path;
 
 use counterpart_database::postgres::explain;
 use counterpart_database::{LockError, OpenError};
 use sqlx::sqlite::SqliteError;
 
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum JournalError {
     /// Another process holds the lock of this subject. See also [`is_busy`](Self::is_busy).
+    #[error("another process is working on `{0}`; try again once it finishes")]
     Busy(String),
-    Open(OpenError),
+    #[error(transparent)]
+    Open(#[from] OpenError),
     /// A statement failed. Nothing of its transaction was written.
+    #[error("failed to read or write the state: {}", explain(.0))]
     Statement(sqlx::Error),
 }
 
@@ -50,12 +52,6 @@ impl JournalError {
     }
 }
 
-impl From<OpenError> for JournalError {
-    fn from(error: OpenError) -> Self {
-        Self::Open(error)
-    }
-}
-
 impl From<LockError> for JournalError {
     fn from(error: LockError) -> Self {
         Self::Open(OpenError::Lock(error))
@@ -68,19 +64,4 @@ impl From<sqlx::Error> for JournalError {
     }
 }
 
-impl fmt::Display for JournalError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Busy(subject) => {
-                write!(f, "another process is working on `{subject}`; try again once it finishes")
-            }
-            Self::Open(error) => error.fmt(f),
-            Self::Statement(error) => {
-                write!(f, "failed to read or write the state: {}", explain(error))
-            }
-        }
-    }
-}
-
 // The errors of sqlx repeat their sources, so a chain would print the same message several times.
-impl std::error::Error for JournalError {}

@@ -86,7 +86,7 @@ fn own_text(error: &(dyn Error + 'static)) -> String {
     }
     let text = error.to_string();
     let source = error.source().map_or_default(ToString::to_string);
-    text.strip_suffix(&source).unwrap_or(&text).trim_end_matches([':', ' ']).to_owned()
+    text.trim_suffix(&source).trim_end_matches([':', ' ']).to_owned()
 }
 
 fn status_text(status: &Status) -> String {

@@ -6,12 +6,12 @@ use kube::Config;
 use kube::config::{AuthInfo, Kubeconfig, KubeconfigError, LoadDataError};
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
-use std::fmt;
 use std::path::{Path, PathBuf};
 
 /// A kubeconfig cannot be read or used. The text names the file and never quotes it, since it
 /// contains a token or a key.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("`{path}` {fault}")]
 pub struct InvalidKubeconfig {
     path: PathBuf,
     fault: String,
@@ -22,14 +22,6 @@ impl InvalidKubeconfig {
         Self { path: path.to_owned(), fault: fault.into() }
     }
 }
-
-impl fmt::Display for InvalidKubeconfig {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "`{}` {}", self.path.display(), self.fault)
-    }
-}
-
-impl std::error::Error for InvalidKubeconfig {}
 
 /// Reads the current context. The result refers to no other file, so that it shows every change of
 /// the credentials.

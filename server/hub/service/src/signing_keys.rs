@@ -13,7 +13,6 @@ use counterpart_hub_protocol::token::SigningKey;
 use counterpart_hub_protocol::{ControlPlane, create_if_missing};
 use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1::Secret;
-use std::fmt;
 use std::time::Duration;
 use uuid::Uuid;
 
@@ -35,16 +34,9 @@ pub(crate) struct SigningKeys {
 }
 
 /// The Secret with the token of a provider is missing or still empty.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("the token of the provider is being replaced")]
 struct TokenMissing;
-
-impl fmt::Display for TokenMissing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("the token of the provider is being replaced")
-    }
-}
-
-impl std::error::Error for TokenMissing {}
 
 impl SigningKeys {
     pub(crate) fn new(plane: ControlPlane) -> Self {

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::io;
-use std::os::unix::fs::PermissionsExt;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use counterpart_plugin_sdk::Secret;
@@ -139,20 +138,12 @@ impl Launch {
             return Err(format!("`directory` is no folder: `{}`", self.directory.display()));
         }
         let program = self.arguments.first().map_or("", String::as_str);
-        let is_program = |path: &Path| {
-            let file = self.directory.join(path).metadata();
-            file.is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
-        };
-        let search = |path: &String| {
-            std::env::split_paths(path).any(|folder| is_program(&folder.join(program)))
-        };
-        match program.contains('/') {
-            true if !is_program(program.as_ref()) => {
+        let path = self.env.get("PATH");
+        match which::which_in(program, path, &self.directory) {
+            Err(_) if program.contains('/') => {
                 Err(format!("`{}` is no executable file", self.directory.join(program).display()))
             }
-            false if !self.env.get("PATH").is_none_or(search) => {
-                Err(format!("there is no program `{program}` in `PATH`"))
-            }
+            Err(_) if path.is_some() => Err(format!("there is no program `{program}` in `PATH`")),
             _ => Ok(()),
         }
     }

@@ -105,10 +105,7 @@ impl Stack {
     }
 
     pub(crate) fn place(&self) -> Place {
-        let machine = std::fs::read_to_string("/proc/sys/kernel/hostname")
-            .ok()
-            .map(|name| name.trim().to_owned());
-        Place { folder: self.folder.display().to_string(), machine }
+        Place { folder: self.folder.display().to_string(), machine: whoami::hostname().ok() }
     }
 
     pub(crate) fn site(&self) -> Site {

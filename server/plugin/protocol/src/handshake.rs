@@ -113,43 +113,30 @@ impl fmt::Display for Address {
 
 /// The reason why a line is not a valid [`Handshake`]. The messages contain nothing from the line,
 /// which can be anything.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidHandshake {
     /// The line has more than [`MAX_HANDSHAKE_LENGTH`] bytes.
+    #[error("the first line of output is longer than 4096 bytes, so it is not a handshake")]
     TooLong,
     /// The line has other fields.
+    #[error(
+        "the first line of output is not a handshake; a plugin must not print anything else to \
+         standard output"
+    )]
     OtherOutput,
     /// The plugin uses another version of go-plugin's own protocol.
+    #[error("the handshake's core protocol version isn't 1")]
     CoreVersion,
     /// The plugin uses net/rpc.
+    #[error("the plugin uses net/rpc; only gRPC is supported")]
     Transport,
     /// The address is not a socket on this machine, or the path of the socket is too long.
+    #[error("the handshake does not contain the address of a socket on this machine")]
     Address,
     /// The certificate is not base64 without padding.
+    #[error("the certificate in the handshake is not valid base64")]
     Certificate,
 }
-
-impl fmt::Display for InvalidHandshake {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::TooLong => {
-                "the first line of output is longer than 4096 bytes, so it is not a handshake"
-            }
-            Self::OtherOutput => {
-                "the first line of output is not a handshake; a plugin must not print anything \
-                 else to standard output"
-            }
-            Self::CoreVersion => "the handshake's core protocol version isn't 1",
-            Self::Transport => "the plugin uses net/rpc; only gRPC is supported",
-            Self::Address => {
-                "the handshake does not contain the address of a socket on this machine"
-            }
-            Self::Certificate => "the certificate in the handshake is not valid base64",
-        })
-    }
-}
-
-impl std::error::Error for InvalidHandshake {}
 
 #[cfg(test)]
 mod tests {

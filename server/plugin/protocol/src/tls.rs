@@ -65,28 +65,14 @@ impl fmt::Debug for Certificate {
 }
 
 /// A text does not contain a certificate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("the text does not contain a certificate")]
 pub struct InvalidCertificate;
 
-impl fmt::Display for InvalidCertificate {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("the text does not contain a certificate")
-    }
-}
-
-impl std::error::Error for InvalidCertificate {}
-
 /// Certificates or TLS settings could not be created.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("failed to set up TLS: {0}")]
 pub struct TlsError(String);
-
-impl fmt::Display for TlsError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "failed to set up TLS: {}", self.0)
-    }
-}
-
-impl std::error::Error for TlsError {}
 
 impl From<rcgen::Error> for TlsError {
     fn from(error: rcgen::Error) -> Self {

@@ -3,8 +3,6 @@
 //! Whoever creates a bundle or a Cloud becomes its administrator, and its relationships are deleted
 //! together with it.
 
-use std::fmt;
-
 use counterpart_relationships::{Object, Relationship, Subject, SyntaxError};
 use counterpart_store::Event;
 use provider_bundles::types::{
@@ -25,26 +23,17 @@ pub(crate) enum GraphChange {
 }
 
 /// Why an event cannot be applied.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub(crate) enum InvalidEvent {
+    #[error("unknown event `{0}`")]
     UnknownName(String),
     /// The content does not match the schema of the event.
+    #[error("invalid event: {0}")]
     Data(String),
     /// An id is not valid in relationships.
+    #[error("invalid event: {0}")]
     Id(SyntaxError),
 }
-
-impl fmt::Display for InvalidEvent {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownName(name) => write!(f, "unknown event `{name}`"),
-            Self::Data(reason) => write!(f, "invalid event: {reason}"),
-            Self::Id(error) => write!(f, "invalid event: {error}"),
-        }
-    }
-}
-
-impl std::error::Error for InvalidEvent {}
 
 impl From<SyntaxError> for InvalidEvent {
     fn from(error: SyntaxError) -> Self {

@@ -1,6 +1,5 @@
 //! The authorization graph, in memory for checks and in the database for restarts.
 
-use std::fmt;
 use std::sync::Arc;
 
 use counterpart_relationships::{
@@ -26,47 +25,20 @@ pub struct PersistentGraph<R> {
 }
 
 /// Why the graph cannot be loaded.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum LoadError {
-    Store(StoreError),
+    #[error("cannot load relationships")]
+    Store(#[source] StoreError),
     /// A stored text is not a valid relationship.
+    #[error("`{text}` in the database is not a valid relationship")]
     Syntax {
         text: String,
+        #[source]
         error: SyntaxError,
     },
     /// A stored relationship does not fit the authorization schema.
-    Schema {
-        relationship: Relationship,
-        reason: String,
-    },
-}
-
-impl fmt::Display for LoadError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Store(_) => f.write_str("cannot load relationships"),
-            Self::Syntax { text, error: _ } => {
-                write!(f, "`{text}` in the database is not a valid relationship")
-            }
-            Self::Schema { relationship, reason } => {
-                write!(
-                    f,
-                    "`{relationship}` in the database does not fit the authorization schema: \
-                     {reason}"
-                )
-            }
-        }
-    }
-}
-
-impl std::error::Error for LoadError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match self {
-            Self::Store(error) => Some(error),
-            Self::Syntax { text: _, error } => Some(error),
-            Self::Schema { .. } => None,
-        }
-    }
+    #[error("`{relationship}` in the database does not fit the authorization schema: {reason}")]
+    Schema { relationship: Relationship, reason: String },
 }
 
 impl<R: Relationships> PersistentGraph<R> {

@@ -8,7 +8,6 @@
 //! the meantime. The consumer looks for these regularly and deletes them.
 
 use std::error::Error;
-use std::fmt;
 use std::time::Duration;
 
 use counterpart_relationships::{Object, Relationship, WriteError, Writer};
@@ -74,34 +73,12 @@ pub struct AuthzSync<S, W> {
 }
 
 /// The database or the graph is unavailable. This does not count as a failure of an event.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum SyncError {
-    Store(StoreError),
+    #[error("the outbox cannot be read or written")]
+    Store(#[from] StoreError),
+    #[error("the authorization graph cannot be written: {0}")]
     Graph(String),
-}
-
-impl fmt::Display for SyncError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Store(_) => f.write_str("the outbox cannot be read or written"),
-            Self::Graph(reason) => write!(f, "the authorization graph cannot be written: {reason}"),
-        }
-    }
-}
-
-impl Error for SyncError {
-    fn source(&self) -> Option<&(dyn Error + 'static)> {
-        match self {
-            Self::Store(error) => Some(error),
-            Self::Graph(_) => None,
-        }
-    }
-}
-
-impl From<StoreError> for SyncError {
-    fn from(error: StoreError) -> Self {
-        Self::Store(error)
-    }
 }
 
 /// Why an event was not delivered.

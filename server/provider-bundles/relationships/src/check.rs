@@ -21,8 +21,6 @@
 //! granted part still decides a union, and one denied part still decides an intersection. For
 //! `a - b`, only `a` can decide early.
 
-use std::fmt;
-
 use crate::graph::{Entry, Graph, Key, LARGEST};
 use crate::object::{Object, Subject};
 use crate::schema::{Expression, Member, MemberKind, Schema};
@@ -61,28 +59,17 @@ impl Decision {
 }
 
 /// A check that does not fit the schema.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidCheck {
+    #[error("the schema has no type `{0}`")]
     UnknownType(String),
     /// A relation or permission, as `type#name`.
+    #[error("the schema has no relation or permission `{0}`")]
     UnknownPermission(String),
     /// `*` can be the subject of a relationship, but not of a check.
+    #[error("the subject of a check cannot be `*`")]
     Wildcard,
 }
-
-impl fmt::Display for InvalidCheck {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownType(name) => write!(f, "the schema has no type `{name}`"),
-            Self::UnknownPermission(name) => {
-                write!(f, "the schema has no relation or permission `{name}`")
-            }
-            Self::Wildcard => f.write_str("the subject of a check cannot be `*`"),
-        }
-    }
-}
-
-impl std::error::Error for InvalidCheck {}
 
 /// Decides whether the subject has the permission, or is in the relation, on the object.
 pub fn check(

@@ -1,7 +1,6 @@
 //! The traits that a service is written against. The graph in this process implements them, and a
 //! client of a SpiceDB server can too.
 
-use std::fmt;
 use std::future::Future;
 
 use crate::check::{Decision, InvalidCheck};
@@ -47,56 +46,23 @@ pub trait Writer: Send + Sync + 'static {
 }
 
 /// Why a check has no decision.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CheckError {
     /// The checker cannot be reached at the moment, for this reason.
+    #[error("the relationship checker is unavailable: {0}")]
     Unavailable(String),
-    Invalid(InvalidCheck),
-}
-
-impl fmt::Display for CheckError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unavailable(reason) => {
-                write!(f, "the relationship checker is unavailable: {reason}")
-            }
-            Self::Invalid(_) => f.write_str("the check does not fit the authorization schema"),
-        }
-    }
-}
-
-impl std::error::Error for CheckError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match self {
-            Self::Unavailable(_) => None,
-            Self::Invalid(cause) => Some(cause),
-        }
-    }
-}
-
-impl From<InvalidCheck> for CheckError {
-    fn from(cause: InvalidCheck) -> Self {
-        Self::Invalid(cause)
-    }
+    #[error("the check does not fit the authorization schema")]
+    Invalid(#[from] InvalidCheck),
 }
 
 /// Why relationships were not written.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum WriteError {
     /// A failure that may be temporary, for this reason. It is unknown whether the write took
     /// effect, so repeat it.
+    #[error("relationships cannot be written: {0}")]
     Unavailable(String),
     /// The relationships do not fit the schema. Repeating the write is useless.
+    #[error("invalid relationship: {0}")]
     Invalid(String),
 }
-
-impl fmt::Display for WriteError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unavailable(reason) => write!(f, "relationships cannot be written: {reason}"),
-            Self::Invalid(reason) => write!(f, "invalid relationship: {reason}"),
-        }
-    }
-}
-
-impl std::error::Error for WriteError {}

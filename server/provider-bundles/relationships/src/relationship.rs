@@ -69,45 +69,30 @@ impl FromStr for Relationship {
 }
 
 /// Why a text is not a valid object, subject or relationship.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SyntaxError {
     /// A part is missing.
+    #[error("expected `type:id#relation@type:id` or `type:id#relation@type:id#relation`")]
     Shape,
     /// The relationship has a caveat or an expiration, which are not supported.
+    #[error("caveats and expirations are not supported")]
     Caveat,
     /// A wildcard is combined with a relation, as in `user:*#member`.
+    #[error("`*` cannot be combined with a relation")]
     WildcardRelation,
     /// The text is not a valid type.
+    #[error("`{}` is not a valid object type", shorten(.0))]
     Type(String),
     /// The text is not a valid id.
+    #[error(
+        "`{}` is not a valid id; use 1 to 1024 characters of `a-z`, `A-Z`, `0-9` and `/_|-=+`",
+        shorten(.0)
+    )]
     Id(String),
     /// The text is not a valid relation.
+    #[error("`{}` is not a valid relation", shorten(.0))]
     Relation(String),
 }
-
-impl fmt::Display for SyntaxError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Shape => f.write_str(
-                "expected `type:id#relation@type:id` or `type:id#relation@type:id#relation`",
-            ),
-            Self::Caveat => f.write_str("caveats and expirations are not supported"),
-            Self::WildcardRelation => f.write_str("`*` cannot be combined with a relation"),
-            Self::Type(text) => write!(f, "`{}` is not a valid object type", shorten(text)),
-            Self::Id(text) => {
-                write!(
-                    f,
-                    "`{}` is not a valid id; use 1 to 1024 characters of `a-z`, `A-Z`, `0-9` and \
-                     `/_|-=+`",
-                    shorten(text)
-                )
-            }
-            Self::Relation(text) => write!(f, "`{}` is not a valid relation", shorten(text)),
-        }
-    }
-}
-
-impl std::error::Error for SyntaxError {}
 
 /// Shortens text for an error message.
 fn shorten(text: &str) -> String {

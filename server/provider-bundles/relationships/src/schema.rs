@@ -235,7 +235,8 @@ impl fmt::Display for Schema {
 }
 
 /// An error in the text of a schema.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}, column {column}: {message}")]
 pub struct SchemaError {
     /// Line number, from 1.
     pub line: usize,
@@ -253,24 +254,20 @@ impl SchemaError {
     }
 }
 
-impl fmt::Display for SchemaError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message)
-    }
-}
-
-impl std::error::Error for SchemaError {}
-
 /// Why a relationship does not fit a schema.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidRelationship {
+    #[error("the schema has no type `{0}`")]
     UnknownType(String),
     /// The type has no relation of this name, given as `type#relation`.
+    #[error("the schema has no relation `{0}`")]
     UnknownRelation(String),
     /// The name, given as `type#name`, is a permission. Permissions follow from relations and
     /// cannot be written.
+    #[error("`{0}` is a permission, and only relations can be written")]
     IsPermission(String),
     /// The relation does not allow such a subject.
+    #[error("`{relation}` does not allow `{subject}`")]
     SubjectNotAllowed {
         /// As `type#relation`.
         relation: String,
@@ -278,26 +275,9 @@ pub enum InvalidRelationship {
         subject: String,
     },
     /// The graph cannot number more than about four billion objects.
+    #[error("there are too many objects")]
     TooManyObjects,
 }
-
-impl fmt::Display for InvalidRelationship {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownType(name) => write!(f, "the schema has no type `{name}`"),
-            Self::UnknownRelation(name) => write!(f, "the schema has no relation `{name}`"),
-            Self::IsPermission(name) => {
-                write!(f, "`{name}` is a permission, and only relations can be written")
-            }
-            Self::SubjectNotAllowed { relation, subject } => {
-                write!(f, "`{relation}` does not allow `{subject}`")
-            }
-            Self::TooManyObjects => f.write_str("there are too many objects"),
-        }
-    }
-}
-
-impl std::error::Error for InvalidRelationship {}
 
 #[cfg(test)]
 mod tests;

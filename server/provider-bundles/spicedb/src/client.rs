@@ -23,7 +23,8 @@ const ATTEMPTS: u32 = 5;
 
 /// Why SpiceDB, or the database that it follows, cannot be used. The message never contains the
 /// token.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, thiserror::Error)]
+#[error("{message}")]
 pub struct Error {
     message: String,
     pub(crate) kind: ErrorKind,
@@ -67,14 +68,6 @@ impl Error {
         Self { message: message.into(), kind: ErrorKind::Other }
     }
 }
-
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
-    }
-}
-
-impl std::error::Error for Error {}
 
 impl From<StoreError> for Error {
     fn from(error: StoreError) -> Self {

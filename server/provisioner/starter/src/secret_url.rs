@@ -1,7 +1,5 @@
 //! References to secrets.
 
-use std::fmt;
-
 use http::Uri;
 use serde::{Serialize, Serializer};
 
@@ -66,19 +64,11 @@ impl Serialize for SecretUrl {
 
 /// The text is not a valid [`SecretUrl`]. The error does not contain it, since it could be a
 /// secret.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "the address of a secret must begin with `https://` and a host, without user name and password"
+)]
 pub struct InvalidSecretUrl;
-
-impl fmt::Display for InvalidSecretUrl {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(
-            "the address of a secret must begin with `https://` and a host, without user name and \
-             password",
-        )
-    }
-}
-
-impl std::error::Error for InvalidSecretUrl {}
 
 #[cfg(test)]
 mod tests {

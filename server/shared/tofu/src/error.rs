@@ -4,28 +4,45 @@ use std::path::Path;
 use std::{fmt, io};
 
 /// Why an operation has failed. The text is complete, and contains no sensitive value.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
     /// The program of this name was not found.
+    #[error(
+        "`{0}` was not found; install OpenTofu 1.11 or later \
+         (https://opentofu.org/docs/intro/install/), and put it in PATH or its path in \
+         COUNTERPART_TOFU"
+    )]
     NotInstalled(String),
     /// The module is missing or cannot be used.
+    #[error("{0}")]
     Module(String),
     /// The settings do not fit the module's variables. Nothing has changed.
+    #[error("{}", .0.iter().map(Problem::to_string).collect::<Vec<_>>().join("; "))]
     Settings(Vec<Problem>),
     /// Another operation on this instance, or its `tofu`, is still running.
+    #[error("OpenTofu is still working on this instance; try again when it has finished")]
     Busy,
     /// The operation was cancelled, and OpenTofu has stopped.
+    #[error("the operation was cancelled")]
     Cancelled,
     /// OpenTofu has reported these errors.
+    #[error("OpenTofu failed: {0}")]
     Failed(String),
     /// The state is damaged or incomplete.
+    #[error("{0}")]
     State(String),
     /// The state to import and the stored one both have resources, and no common origin.
+    #[error(
+        "the instance's folder has another state with resources (its lineage differs); move the \
+         folder away if those resources are gone or managed elsewhere"
+    )]
     OtherLineage,
     /// One of the user's commands has failed.
+    #[error("{0}")]
     Command(String),
     /// A file or process could not be used.
+    #[error("{0}")]
     Io(String),
 }
 
@@ -59,35 +76,6 @@ impl Error {
         }
     }
 }
-
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotInstalled(program) => write!(
-                f,
-                "`{program}` was not found; install OpenTofu 1.11 or later (https://opentofu.org/docs/intro/install/), \
-                 and put it in PATH or its path in COUNTERPART_TOFU"
-            ),
-            Self::Settings(problems) => {
-                f.write_str(&problems.iter().map(Problem::to_string).collect::<Vec<_>>().join("; "))
-            }
-            Self::Busy => f.write_str(
-                "OpenTofu is still working on this instance; try again when it has finished",
-            ),
-            Self::Cancelled => f.write_str("the operation was cancelled"),
-            Self::Failed(text) => write!(f, "OpenTofu failed: {text}"),
-            Self::OtherLineage => f.write_str(
-                "the instance's folder has another state with resources (its lineage differs); \
-                 move the folder away if those resources are gone or managed elsewhere",
-            ),
-            Self::Module(text) | Self::State(text) | Self::Command(text) | Self::Io(text) => {
-                f.write_str(text)
-            }
-        }
-    }
-}
-
-impl std::error::Error for Error {}
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

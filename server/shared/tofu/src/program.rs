@@ -2,7 +2,6 @@
 
 use std::ffi::{OsStr, OsString};
 use std::fmt;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -46,14 +45,8 @@ impl Tofu {
     /// The program with this path, or with this name in `PATH`.
     pub fn at(program: impl AsRef<Path>) -> Result<Self, Error> {
         let program = program.as_ref();
-        let candidates: Vec<PathBuf> = if program.components().count() == 1 {
-            let folders = std::env::var_os("PATH").unwrap_or_default();
-            std::env::split_paths(&folders).map(|folder| folder.join(program)).collect()
-        } else {
-            vec![program.to_owned()]
-        };
-        let found = candidates.into_iter().find(|path| is_executable(path));
-        let found = found.ok_or_else(|| Error::NotInstalled(program.display().to_string()))?;
+        let found = which::which(program)
+            .map_err(|_| Error::NotInstalled(program.display().to_string()))?;
         let program = std::path::absolute(&found).at(&found)?;
         Ok(Self {
             program,
@@ -147,8 +140,4 @@ impl fmt::Debug for Tofu {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Tofu").field("program", &self.program).finish_non_exhaustive()
     }
-}
-
-fn is_executable(path: &Path) -> bool {
-    path.metadata().is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
 }

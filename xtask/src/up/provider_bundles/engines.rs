@@ -25,12 +25,11 @@ pub(super) struct Engine {
 
 /// The folder with the programs of PostgreSQL.
 pub(super) fn find_postgres() -> Outcome<PathBuf> {
-    let paths = std::env::var_os("PATH").unwrap_or_default();
     // Debian keeps the programs of the server out of PATH.
     let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
     let debian = versions.map(|version| version.path().join("bin")).max();
-    let usual =
-        std::env::split_paths(&paths).chain(debian).find(|folder| folder.join("initdb").is_file());
+    let initdb = which::which("initdb").or_else(|_| which::which_in("initdb", debian, "."));
+    let usual = initdb.ok().and_then(|initdb| Some(initdb.parent()?.to_owned()));
     components::require("COUNTERPART_POSTGRES").or_else(|advice| usual.ok_or(advice))
 }
 

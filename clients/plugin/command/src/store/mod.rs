@@ -5,7 +5,6 @@ pub(crate) mod record;
 mod transfer;
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 use counterpart_clients::journal::{
     Author, Entry, EntryId, JournalError, Location, LockWait, Migration, Program, SubjectLock,
@@ -49,13 +48,16 @@ const PROGRAM: Program = Program {
 
 pub(crate) struct Store(counterpart_clients::journal::Store);
 
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub(crate) enum StateError {
     /// The file, or the record of a stack, can never be read again.
+    #[error("{0}")]
     Damaged(String),
     /// The lock was lost, and another process may have stored a newer record since.
+    #[error("{0}")]
     TakenOver(String),
     /// Any other reason, such as a lock or a server that is down.
+    #[error("{0}")]
     Unavailable(String),
 }
 
@@ -314,12 +316,3 @@ impl From<JournalError> for StateError {
         }
     }
 }
-
-impl fmt::Display for StateError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (Self::Damaged(message) | Self::TakenOver(message) | Self::Unavailable(message)) = self;
-        f.write_str(message)
-    }
-}
-
-impl std::error::Error for StateError {}

@@ -66,7 +66,7 @@ impl Line {
         let (digest, name) = split(line).ok_or("is not a checksum followed by a file name")?;
         let digest =
             Sha256Hash::from_hex(digest).map_err(|_| "has a checksum that isn't SHA-256")?;
-        let name = name.strip_prefix("./").unwrap_or(name);
+        let name = name.trim_prefix("./");
         if !Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
             return Err("names a file outside the checksum file's directory");
         }
@@ -81,7 +81,7 @@ fn split(line: &str) -> Option<(&str, &str)> {
     let (first, rest) = line.split_once([' ', '\t'])?;
     if is_digest(first) {
         let name = rest.trim_start();
-        return Some((first, name.strip_prefix('*').unwrap_or(name)));
+        return Some((first, name.trim_prefix('*')));
     }
     let (name, digest) = rest.strip_prefix('(')?.rsplit_once(") = ")?;
     is_digest(digest).then_some((digest, name))

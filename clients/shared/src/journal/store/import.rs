@@ -4,7 +4,6 @@
 //! so that none is lost and none appears twice.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::fmt;
 use std::time::SystemTime;
 
 use super::export::{Cell, Export, JOURNAL, Tables};
@@ -36,14 +35,17 @@ pub enum Existing {
 }
 
 /// Why an import was refused. Nothing was changed.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ImportError {
     /// The document is no export of this program, for this reason.
+    #[error("failed to import the file: {0}")]
     Invalid(String),
     /// This subject already has rows.
+    #[error("the state already contains `{0}`, so nothing was imported")]
     Exists(String),
-    Store(JournalError),
+    #[error(transparent)]
+    Store(#[from] JournalError),
 }
 
 impl Export {
@@ -276,23 +278,3 @@ impl Begin {
 fn invalid(reason: impl Into<String>) -> ImportError {
     ImportError::Invalid(reason.into())
 }
-
-impl From<JournalError> for ImportError {
-    fn from(error: JournalError) -> Self {
-        Self::Store(error)
-    }
-}
-
-impl fmt::Display for ImportError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Invalid(reason) => write!(f, "failed to import the file: {reason}"),
-            Self::Exists(subject) => {
-                write!(f, "the state already contains `{subject}`, so nothing was imported")
-            }
-            Self::Store(error) => error.fmt(f),
-        }
-    }
-}
-
-impl std::error::Error for ImportError {}

@@ -50,18 +50,9 @@ struct Content {
 }
 
 /// The catalogue has not been read yet, or may lack the provider because a watch is broken.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("the catalogue cannot be read from the control plane at present; repeat the request")]
 pub(crate) struct Loading;
-
-impl std::fmt::Display for Loading {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(
-            "the catalogue cannot be read from the control plane at present; repeat the request",
-        )
-    }
-}
-
-impl std::error::Error for Loading {}
 
 /// A provider that has an entry in the catalogue.
 #[derive(Debug, Clone)]

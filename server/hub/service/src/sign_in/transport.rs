@@ -4,7 +4,6 @@
 use counterpart_process::Failure;
 use http::StatusCode;
 use oauth2::{AsyncHttpClient, HttpRequest, HttpResponse};
-use std::fmt;
 use std::pin::Pin;
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -23,7 +22,8 @@ pub(super) struct Transport {
 }
 
 /// The issuer has not responded, or has failed.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
 pub(super) struct TransportError(String);
 
 impl Transport {
@@ -79,11 +79,3 @@ impl From<reqwest::Error> for TransportError {
         Self(Failure::from(error).to_string())
     }
 }
-
-impl fmt::Display for TransportError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl std::error::Error for TransportError {}

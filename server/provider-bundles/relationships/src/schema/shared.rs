@@ -3,25 +3,16 @@
 //! Their definitions can have features that this crate does not parse, such as caveats. So the text
 //! is only split into definitions, and those with our names are parsed.
 
-use std::fmt;
-
 use super::{Schema, parse, syntax};
 
 /// A type that is defined with another meaning.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("`{name}` has another definition; expected:\n{expected}")]
 pub struct ConflictingDefinition {
     pub name: String,
     /// The definition in the schema that was compared.
     pub expected: String,
 }
-
-impl fmt::Display for ConflictingDefinition {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "`{}` has another definition; expected:\n{}", self.name, self.expected)
-    }
-}
-
-impl std::error::Error for ConflictingDefinition {}
 
 impl Schema {
     /// Returns the text of the definitions that a larger schema lacks; it is empty if none is

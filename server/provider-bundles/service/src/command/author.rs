@@ -1,7 +1,6 @@
 //! Who runs a command.
 
 use counterpart_store::Actor;
-use std::process::Command;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct AuthorFlag {
@@ -22,18 +21,11 @@ impl AuthorFlag {
 /// all variables.
 fn user() -> String {
     let name = ["SUDO_USER", "USER", "LOGNAME"].into_iter().find_map(variable);
-    name.or_else(account).unwrap_or_else(|| "unknown".to_owned())
-}
-
-fn account() -> Option<String> {
-    let output = Command::new("id").arg("-un").output().ok()?;
-    Some(String::from_utf8_lossy(&output.stdout).trim().to_owned()).filter(|name| !name.is_empty())
+    name.or_else(|| whoami::username().ok()).unwrap_or_else(|| "unknown".to_owned())
 }
 
 fn machine() -> String {
-    let name =
-        std::fs::read_to_string("/proc/sys/kernel/hostname").ok().or_else(|| variable("HOSTNAME"));
-    name.as_deref().unwrap_or("unknown").trim().to_owned()
+    whoami::hostname().unwrap_or_else(|_| "unknown".to_owned())
 }
 
 fn variable(name: &str) -> Option<String> {

@@ -70,7 +70,8 @@ pub struct Address {
 }
 
 /// Why a URL was refused. It never contains the password.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("invalid PostgreSQL URL: {0}")]
 pub struct AddressError(String);
 
 impl Address {
@@ -394,14 +395,6 @@ impl AddressError {
         Self(reason.to_owned())
     }
 }
-
-impl fmt::Display for AddressError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "invalid PostgreSQL URL: {}", self.0)
-    }
-}
-
-impl std::error::Error for AddressError {}
 
 #[cfg(test)]
 mod tests {

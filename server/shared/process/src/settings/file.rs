@@ -145,7 +145,7 @@ fn flag_key(flag: &Arg) -> Option<String> {
 
 fn variable_key(flag: &Arg) -> Option<String> {
     let variable = flag.get_env()?.to_str()?;
-    Some(variable.strip_prefix("COUNTERPART_").unwrap_or(variable).to_lowercase())
+    Some(variable.trim_prefix("COUNTERPART_").to_lowercase())
 }
 
 /// An array repeats a flag that can be repeated.

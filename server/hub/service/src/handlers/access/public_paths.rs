@@ -29,7 +29,7 @@ pub(super) fn is_public(prefixes: &str, path: &str) -> bool {
     if AMBIGUOUS.iter().any(|part| lower_case.contains(part)) {
         return false;
     }
-    let path = path.strip_prefix('/').unwrap_or(path);
+    let path = path.trim_prefix('/');
     let mut prefixes = prefixes.split(',').map(str::trim).filter(|prefix| !prefix.is_empty());
     prefixes.any(|prefix| {
         let prefix = prefix.trim_matches('/');

@@ -64,7 +64,7 @@ impl Route {
     /// Takes an address for which [`is_for_control_plane`] is true.
     pub(super) fn parse(uri: &Uri) -> Result<Self, Refusal> {
         let path = uri.path();
-        if !path.strip_suffix('/').unwrap_or(path).split('/').skip(1).all(is_plain_segment) {
+        if !path.trim_suffix('/').split('/').skip(1).all(is_plain_segment) {
             let message = "a segment of the path is empty, `.` or `..`, or contains `/`, `\\`, \
                            `%` or a control character";
             return Err(Refusal::new(StatusCode::BAD_REQUEST, message));

@@ -58,7 +58,7 @@ impl Journal {
     /// # Errors
     ///
     /// [`JournalError::Busy`] if another process has locked it.
-    pub async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
+    pub(crate) async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
         const SQL: &str = "INSERT INTO subject (name) VALUES (?) ON CONFLICT DO UPDATE SET name = \
                            name RETURNING id";
         let number = match self.subject_number(subject).await? {

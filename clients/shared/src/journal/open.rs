@@ -20,7 +20,7 @@ impl Journal {
     ///
     /// `tables` are the scripts that create the program's own tables. Each runs once for a
     /// database, in this order. Later versions of the program change tables by adding scripts.
-    pub async fn open(path: &Path, tables: &[&'static str]) -> Result<Self, JournalError> {
+    pub(super) async fn open(path: &Path, tables: &[&'static str]) -> Result<Self, JournalError> {
         let path = &follow_link(path)?;
         private_directory::create(directory(path))
             .map_err(|error| OpenError::from_io(path, &error))?;
@@ -32,12 +32,6 @@ impl Journal {
         check_length(path)?;
         let connection = connect(path, tables).await?;
         Ok(Self { path: path.to_owned(), connection })
-    }
-
-    /// Closes the file and merges the write-ahead log, so that a single file remains. Nothing is
-    /// lost without it.
-    pub async fn close(self) -> Result<(), JournalError> {
-        Ok(self.connection.close().await?)
     }
 }
 

@@ -3,10 +3,17 @@
 use std::fs;
 use std::path::PathBuf;
 
-use counterpart_clients::journal::{End, Journal, JournalError};
+use counterpart_clients::journal::{
+    End, EntryId, JournalError, Location, Migration, Program, Store,
+};
 use counterpart_database::OpenError;
 
-const TABLES: &[&str] = &["CREATE TABLE stack (name TEXT PRIMARY KEY, state BLOB NOT NULL) STRICT"];
+const STACKS: Migration = Migration {
+    sqlite: "CREATE TABLE stack (name TEXT PRIMARY KEY, state BLOB NOT NULL) STRICT",
+    postgres: "",
+};
+
+const PROGRAM: Program = Program { schema: "stacks", migrations: &[STACKS], tables: &[] };
 
 struct Folder(tempfile::TempDir);
 
@@ -19,24 +26,41 @@ impl Folder {
         self.0.path().join("new folder/state.db")
     }
 
-    async fn open(&self) -> Journal {
-        Journal::open(&self.file(), TABLES).await.unwrap()
+    async fn open(&self) -> Store {
+        open(self.file(), &PROGRAM).await.unwrap()
     }
 }
 
-async fn stacks(journal: &mut Journal) -> i64 {
-    sqlx::query_scalar("SELECT count(*) FROM stack").fetch_one(journal.connection()).await.unwrap()
+async fn open(file: PathBuf, program: &'static Program) -> Result<Store, JournalError> {
+    Store::open(&Location::File(file), program).await
+}
+
+async fn begin(journal: &mut Store, subject: &str, action: &str, detail: &str) -> EntryId {
+    let mut change = journal.change().await.unwrap();
+    let entry = change.begin(subject, action, detail).await.unwrap();
+    change.commit().await.unwrap();
+    entry
+}
+
+async fn finish(journal: &mut Store, entry: EntryId, outcome: &str, detail: &str) {
+    let mut change = journal.change().await.unwrap();
+    change.finish(entry, outcome, detail).await.unwrap();
+    change.commit().await.unwrap();
+}
+
+async fn stacks(journal: &mut Store) -> usize {
+    journal.query("SELECT name FROM stack", &[]).await.unwrap().len()
 }
 
 #[tokio::test]
 async fn entries_are_unfinished_until_their_end_is_written() {
     let folder = Folder::new();
     let mut journal = folder.open().await;
-    let first = journal.begin("shop", "apply", "orders").await.unwrap();
-    let second = journal.begin("shop", "remove", "users").await.unwrap();
-    journal.begin("blog", "apply", "posts").await.unwrap();
-    journal.finish(first, "succeeded", "created").await.unwrap();
-    journal.finish(first, "failed", "too late").await.unwrap();
+    let first = begin(&mut journal, "shop", "apply", "orders").await;
+    let second = begin(&mut journal, "shop", "remove", "users").await;
+    begin(&mut journal, "blog", "apply", "posts").await;
+    finish(&mut journal, first, "succeeded", "created").await;
+    finish(&mut journal, first, "failed", "too late").await;
     drop(journal);
 
     let mut journal = folder.open().await;
@@ -56,11 +80,10 @@ async fn entries_are_unfinished_until_their_end_is_written() {
 async fn own_tables_and_entries_change_together_or_not_at_all() {
     let folder = Folder::new();
     let mut journal = folder.open().await;
-    let entry = journal.begin("shop", "apply", "").await.unwrap();
+    let entry = begin(&mut journal, "shop", "apply", "").await;
     for commits in [false, true] {
         let mut change = journal.change().await.unwrap();
-        let query = sqlx::query("INSERT INTO stack VALUES ('shop', x'01')");
-        query.execute(change.connection()).await.unwrap();
+        change.query("INSERT INTO stack VALUES ('shop', x'01')", &[]).await.unwrap();
         change.finish(entry, "succeeded", "").await.unwrap();
         if commits {
             change.commit().await.unwrap();
@@ -68,7 +91,7 @@ async fn own_tables_and_entries_change_together_or_not_at_all() {
             drop(change);
         }
         let is_unfinished = !journal.unfinished("shop").await.unwrap().is_empty();
-        assert_eq!((stacks(&mut journal).await, is_unfinished), (i64::from(commits), !commits));
+        assert_eq!((stacks(&mut journal).await, is_unfinished), (usize::from(commits), !commits));
     }
 }
 
@@ -102,9 +125,9 @@ async fn only_the_owner_can_read_the_files() {
 #[tokio::test]
 async fn files_of_others_and_of_newer_versions_are_left_unchanged() {
     let folder = Folder::new();
-    folder.open().await.close().await.unwrap();
+    folder.open().await.merge_log().await;
     let before = fs::read(folder.file()).unwrap();
-    let newer = Journal::open(&folder.file(), &[]).await.unwrap_err();
+    let newer = open(folder.file(), &Program { migrations: &[], ..PROGRAM }).await.unwrap_err();
     assert!(matches!(newer, JournalError::Open(OpenError::Newer { .. })), "{newer}");
     assert_eq!(fs::read(folder.file()).unwrap(), before);
 
@@ -115,19 +138,22 @@ async fn files_of_others_and_of_newer_versions_are_left_unchanged() {
          margin; it has more than one hundred bytes",
     )
     .unwrap();
-    let foreign = Journal::open(&text, TABLES).await.unwrap_err();
+    let foreign = open(text.clone(), &PROGRAM).await.unwrap_err();
     assert!(matches!(foreign, JournalError::Open(OpenError::Corrupt(..))), "{foreign}");
     assert!(fs::read_to_string(&text).unwrap().starts_with("not a database"));
 }
 
 #[tokio::test]
 async fn later_versions_add_tables() {
+    const VERSIONS: Migration =
+        Migration { sqlite: "ALTER TABLE stack ADD COLUMN version INTEGER", postgres: "" };
+    const LATER: Program = Program { migrations: &[STACKS, VERSIONS], ..PROGRAM };
+
     let folder = Folder::new();
     let mut journal = folder.open().await;
-    let entry = journal.begin("shop", "apply", "").await.unwrap();
+    let entry = begin(&mut journal, "shop", "apply", "").await;
     drop(journal);
-    let tables = [TABLES[0], "ALTER TABLE stack ADD COLUMN version INTEGER"];
-    let mut journal = Journal::open(&folder.file(), &tables).await.unwrap();
-    sqlx::query("SELECT version FROM stack").fetch_all(journal.connection()).await.unwrap();
+    let mut journal = open(folder.file(), &LATER).await.unwrap();
+    journal.query("SELECT version FROM stack", &[]).await.unwrap();
     assert_eq!(journal.unfinished("shop").await.unwrap()[0].id, entry);
 }

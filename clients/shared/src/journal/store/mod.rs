@@ -182,7 +182,7 @@ impl Store {
     pub async fn merge_log(&mut self) {
         if let Engine::File(journal) = &mut self.engine {
             let _ = sqlx::raw_sql("PRAGMA wal_checkpoint(TRUNCATE)")
-                .execute(journal.connection())
+                .execute(&mut journal.connection)
                 .await;
         }
     }

@@ -14,7 +14,7 @@ use sqlx::{AssertSqlSafe, Connection, Postgres};
 
 use super::Program;
 use super::server_lock::{Claim, HOLDER_PREFIX, ServerLock, lock_key};
-use crate::journal::sql::{Executor, Row};
+use crate::journal::sql::{Executor, Row, Value};
 use crate::journal::{Author, JournalError, SubjectLock, entry};
 
 /// A server may be set to confirm a commit before it is on disk. All other values wait at least for
@@ -97,22 +97,26 @@ impl Server {
         let claim =
             Claim { address, schema, subject: subject.to_owned(), generation: OnceLock::new() };
         let lock = Arc::new(Box::pin(ServerLock::take(claim)).await?);
-        let mut transaction = self.begin().await?;
-        let rows = Executor::Postgres(&mut transaction).query(SQL, &[subject.into()]).await?;
-        transaction.commit().await?;
+        let rows = self.query(SQL, &[subject.into()]).await?;
         let generation = rows.first().unwrap_or(&Row::default()).integer("generation")?;
         lock.claim.generation.get_or_init(|| generation);
         self.locks.push(Arc::downgrade(&lock));
         Ok(SubjectLock::on_server(subject, lock))
     }
 
+    /// Runs a statement in a transaction of its own.
+    async fn query(&mut self, sql: &str, parameters: &[Value]) -> Result<Vec<Row>, JournalError> {
+        let mut transaction = self.begin().await?;
+        let rows = Executor::Postgres(&mut transaction).query(sql, parameters).await?;
+        transaction.commit().await?;
+        Ok(rows)
+    }
+
     pub(super) async fn is_locked(&mut self, subject: &str) -> Result<bool, JournalError> {
         const SQL: &str = "SELECT 'held' AS state WHERE NOT \
                            pg_try_advisory_xact_lock_shared(hashtextextended($1, 0))";
         let key = lock_key(self.schema, subject);
-        let mut transaction = self.begin().await?;
-        let rows = Executor::Postgres(&mut transaction).query(SQL, &[key.into()]).await?;
-        transaction.commit().await?;
+        let rows = self.query(SQL, &[key.into()]).await?;
         Ok(!rows.is_empty())
     }
 
@@ -124,9 +128,7 @@ impl Server {
                            current_database() AND ((classid::bigint << 32) | objid::bigint) = \
                            hashtextextended($1, 0)";
         let key = lock_key(self.schema, subject);
-        let mut transaction = self.begin().await?;
-        let rows = Executor::Postgres(&mut transaction).query(SQL, &[key.into()]).await?;
-        transaction.commit().await?;
+        let rows = self.query(SQL, &[key.into()]).await?;
         let name = rows
             .iter()
             .find_map(|row| row.text("application_name").ok()?.strip_prefix(HOLDER_PREFIX));

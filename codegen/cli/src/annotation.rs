@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use counterpart_diagnostic::render::escape;
 use counterpart_diagnostic::{Diagnostic, Severity, Sources};
+use itertools::Itertools;
 
 /// One line such as `::error file=openapi.yaml,line=3,col=5,title=CP1001::MESSAGE`.
 pub(crate) struct Annotation {
@@ -72,8 +73,8 @@ impl fmt::Display for Annotation {
             write!(f, "line={line},col={column},")?;
         }
 
-        let lines: Vec<String> = self.lines.iter().map(|line| data(line)).collect();
-        writeln!(f, "title={}::{}", property(&self.title), lines.join("%0A"))
+        let lines = self.lines.iter().map(|line| data(line)).join("%0A");
+        writeln!(f, "title={}::{lines}", property(&self.title))
     }
 }
 
@@ -100,7 +101,7 @@ fn path_in_repository(file: &str) -> String {
     let Some(inside) = inside else { return file.to_owned() };
 
     let names = inside.components().map(Component::as_os_str);
-    names.map(|name| name.to_string_lossy()).collect::<Vec<_>>().join("/")
+    names.map(|name| name.to_string_lossy()).join("/")
 }
 
 /// Git is only asked once, since each annotation needs the result.

@@ -5,6 +5,7 @@
 use clap::{Arg, Command, CommandFactory};
 use counterpart_diagnostic::codes::{self, STAGES};
 use counterpart_test_support::root;
+use itertools::Itertools;
 
 use crate::command_line::Arguments;
 
@@ -91,8 +92,7 @@ fn item(argument: &Arg) -> String {
     // Further paragraphs are indented, so that they stay in the item of the list.
     let indented = |paragraph: &str| paragraph.replace('\n', "\n  ");
     if let Some(help) = help {
-        text +=
-            &format!(": {}", help.split("\n\n").map(indented).collect::<Vec<_>>().join("\n\n  "));
+        text += &format!(": {}", help.split("\n\n").map(indented).join("\n\n  "));
     }
 
     if !argument.get_action().takes_values() {

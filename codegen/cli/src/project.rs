@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, Owner, SavedCrate, Side, Workspace, is_boundary};
 use glob::{MatchOptions, Pattern};
+use itertools::Itertools;
 
 use crate::arguments::Format;
 use crate::diagnostics;
@@ -59,8 +60,8 @@ pub(crate) fn require_one_contract(owners: &[Owner]) -> Result<(), String> {
 
 /// The error for a command that takes only one of these documents.
 pub(crate) fn several_documents<'p>(documents: impl Iterator<Item = &'p PathBuf>) -> String {
-    let names: Vec<_> = documents.map(|path| path.to_string_lossy()).collect();
-    format!("the project has multiple documents; specify one of `{}`", names.join("`, `"))
+    let names = documents.map(|path| path.to_string_lossy()).join("`, `");
+    format!("the project has multiple documents; specify one of `{names}`")
 }
 
 /// Goes on after a broken crate, so that one run reports the problems of all.

@@ -15,6 +15,7 @@ use counterpart_conform::http::{Client, Request, Response};
 use counterpart_diagnostic::FileText;
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace, with_base};
 use counterpart_model::Server;
+use itertools::Itertools;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use url::{Position, Url};
 
@@ -294,9 +295,9 @@ fn below(folder: &Path, path: &Path) -> PathBuf {
 
 /// The URL of a file that the document refers to. The query of the document does not apply to it.
 fn with_path(document: &Url, path: &Path) -> Url {
-    let names: Vec<_> = names(path).map(|name| name.as_os_str().to_string_lossy()).collect();
+    let names = names(path).map(|name| name.as_os_str().to_string_lossy()).join("/");
     let mut url = document.clone();
-    url.set_path(&format!("/{}", names.join("/")));
+    url.set_path(&format!("/{names}"));
     url.set_query(None);
     url
 }

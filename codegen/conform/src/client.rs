@@ -13,6 +13,7 @@ use counterpart_core::media_type::lowercase_essence;
 use counterpart_core::redaction::{redact, secret_forms};
 use counterpart_model::{Contract, SchemeKind, Server};
 use counterpart_values::names::is_secret;
+use itertools::Itertools;
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
@@ -297,8 +298,8 @@ impl Client {
             builder = builder.header(name, value);
         }
         if !cookies.is_empty() {
-            let cookies: Vec<&str> = cookies.iter().map(|(_, value)| value.as_str()).collect();
-            builder = builder.header("Cookie", cookies.join("; "));
+            let cookies = cookies.iter().map(|(_, value)| value.as_str()).join("; ");
+            builder = builder.header("Cookie", cookies);
         }
         builder = request.body.iter().fold(builder, |builder, body| builder.body(body.clone()));
         let response = builder.send().map_err(|error| self.describe(&error))?;

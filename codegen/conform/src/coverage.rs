@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Contract, ErrorKind, Operation, Status};
 use counterpart_values::resources::title;
+use itertools::Itertools;
 use serde_json::{Value, json};
 
 use crate::listing::abridged;
@@ -167,5 +168,5 @@ impl Coverage {
 }
 
 fn listed<'n>(names: impl Iterator<Item = &'n String>) -> String {
-    names.map(String::as_str).collect::<Vec<_>>().join(", ")
+    names.map(String::as_str).join(", ")
 }

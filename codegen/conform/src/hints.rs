@@ -131,7 +131,7 @@ impl Hints {
 
     /// The examples of a parameter, a request body or a property. They need not be valid.
     pub(crate) fn examples(&self, origin: &Origin) -> &[Value] {
-        self.examples.get(&origin.span).map_or(&[], Vec::as_slice)
+        self.examples.get(&origin.span).map_or_default(Vec::as_slice)
     }
 
     pub(crate) fn all_examples(&self) -> impl Iterator<Item = &Value> {

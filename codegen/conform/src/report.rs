@@ -5,6 +5,7 @@ use std::io::{IsTerminal, Write};
 use std::str::FromStr;
 
 use counterpart_diagnostic::render::escape;
+use itertools::Itertools;
 use serde_json::json;
 
 use crate::changes::Changes;
@@ -269,7 +270,7 @@ impl Report {
             part(Outcome::Pass, "passed"),
             part(Outcome::Skip, "skipped"),
         ];
-        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+        parts.into_iter().flatten().join(", ")
     }
 
     /// The report as JSON.

@@ -95,7 +95,7 @@ impl Resources {
     }
 
     pub(crate) fn aliases(&self, address: &Address) -> &[Identifier] {
-        self.aliases.get(address).map_or(&[], Vec::as_slice)
+        self.aliases.get(address).map_or_default(Vec::as_slice)
     }
 
     pub(crate) fn set_aliases(&mut self, address: &Address, identity: &Identity) {

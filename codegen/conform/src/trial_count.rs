@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use itertools::Itertools;
 use serde_json::{Value, json};
 
 /// The reason for which a trial was not sent, or its response says nothing about its value.
@@ -79,8 +80,8 @@ impl TrialCount {
 
     /// ``because the `--time` limit was reached``
     pub(crate) fn reasons(&self) -> String {
-        let reasons: Vec<&str> = self.missing.keys().map(|hindrance| hindrance.text()).collect();
-        format!("because {}", reasons.join(", or "))
+        let reasons = self.missing.keys().map(|hindrance| hindrance.text()).join(", or ");
+        format!("because {reasons}")
     }
 
     pub(crate) fn json(&self) -> Value {

@@ -3,13 +3,14 @@
 
 use counterpart_diagnostic::nearest_name;
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Operation, SchemeKind};
+use itertools::Itertools;
 
 /// The credentials that an operation accepts, such as "send the cookie `sid`".
 pub(crate) fn credentials(contract: &Contract, operation: &Operation) -> Option<String> {
     let together = |alternative: &Alternative| {
         let schemes =
             alternative.schemes.iter().filter_map(|(id, _)| contract.schemes.get(id.0 as usize));
-        schemes.map(|scheme| credential(&scheme.kind)).collect::<Vec<_>>().join(" and ")
+        schemes.map(|scheme| credential(&scheme.kind)).join(" and ")
     };
     let mut alternatives: Vec<String> = operation
         .security

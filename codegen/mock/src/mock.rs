@@ -328,7 +328,7 @@ impl Mock {
     /// The target without the path of `servers`, unless only the whole path has an operation.
     fn target(&self, method: &Method, sent: &Uri) -> Uri {
         let query = sent.query().map(without_preferences).filter(|query| !query.is_empty());
-        let query = query.map_or_else(String::new, |query| format!("?{query}"));
+        let query = query.map_or_default(|query| format!("?{query}"));
         let rests =
             self.prefixes.iter().filter_map(|prefix| match sent.path().strip_prefix(prefix)? {
                 "" => Some("/"),

@@ -3,6 +3,7 @@
 
 use counterpart_diagnostic::nearest_name;
 use http::{HeaderMap, Uri};
+use itertools::Itertools;
 
 const NAMES: [&str; 5] = ["code", "example", "problem", "dynamic", "seed"];
 
@@ -70,7 +71,7 @@ pub(crate) fn without_preferences(query: &str) -> String {
         let name = pair.split('=').next().and_then(|name| name.strip_prefix("__"));
         name.is_some_and(|name| NAMES.contains(&name))
     };
-    query.split('&').filter(|pair| !is_preference(pair)).collect::<Vec<_>>().join("&")
+    query.split('&').filter(|pair| !is_preference(pair)).join("&")
 }
 
 /// A value as it is written in the header.

@@ -3,6 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_grpc::EventHead;
+use itertools::Itertools;
 use plugin::types::log_line::Level;
 use plugin::types::progress::{Action, Phase};
 use plugin::types::{self, LogLine, Progress, Started, WorkloadLog};
@@ -104,7 +105,7 @@ pub(crate) fn describe(progress: &Progress) -> String {
     };
     let step = format!("{verb} {}", progress.resource);
     let parts = [phase.as_str(), step.trim(), &progress.message];
-    count + &parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
+    count + &parts.into_iter().filter(|part| !part.is_empty()).join(", ")
 }
 
 /// The name of an enum value of the contract, without its prefix: `PHASE_ROLLING_BACK` becomes

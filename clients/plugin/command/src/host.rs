@@ -9,6 +9,7 @@ use counterpart_clients::journal::LockWait;
 use counterpart_clients::private_directory;
 use counterpart_files::{decode_text, read_at_most};
 use counterpart_yaml::{Problem, Severity};
+use itertools::Itertools;
 
 use crate::arguments::Common;
 use crate::config::{Configuration, Environment, stack_name};
@@ -102,11 +103,10 @@ impl Project {
         let stack = self.stack_name(name);
         environments.iter().find(|environment| environment.envelope.stack == stack).ok_or_else(
             || {
-                let names: Vec<&str> =
-                    environments.iter().map(|environment| environment.name.as_str()).collect();
+                let names =
+                    environments.iter().map(|environment| environment.name.as_str()).join("`, `");
                 Failure::usage(format!(
-                    "unknown environment `{name}`; the configuration defines `{}`",
-                    names.join("`, `")
+                    "unknown environment `{name}`; the configuration defines `{names}`"
                 ))
             },
         )

@@ -4,6 +4,7 @@
 //! is printed as it is.
 
 use counterpart_clients::console::printable;
+use itertools::Itertools;
 use plugin::types::ChangeCounts;
 use serde_json::{Map, Value as Json, json};
 
@@ -50,11 +51,11 @@ impl Report {
             &[(delete, "deleted"), (replace, "replaced"), (same, "unchanged")][..],
         ]
         .concat();
-        let words = words
+        let mut words = words
             .iter()
             .filter(|(count, _)| *count > 0)
             .map(|(count, word)| format!("{count} {word}"));
-        let words = words.collect::<Vec<_>>().join(", ");
+        let words = words.join(", ");
         let counts = json!({"create": create, "update": update, "delete": delete, "replace": replace, "same": same});
         Self::new(format!("{summary}: {}", if words.is_empty() { "no resources" } else { &words }))
             .value("counts", counts)
@@ -123,8 +124,8 @@ impl Table {
         let widths: Vec<usize> = (0..self.columns.len()).map(width).collect();
         let mut text = String::new();
         for line in &lines {
-            let cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}"));
-            text.push_str(cells.collect::<Vec<_>>().join("  ").trim_end());
+            let mut cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}"));
+            text.push_str(cells.join("  ").trim_end());
             text.push('\n');
         }
         text
@@ -137,7 +138,7 @@ fn in_words(cell: &Json) -> String {
         Json::String(text) if text.is_empty() => "-".to_owned(),
         Json::String(text) => text.clone(),
         Json::Bool(flag) => if *flag { "yes" } else { "no" }.to_owned(),
-        Json::Array(items) => items.iter().map(in_words).collect::<Vec<_>>().join(", "),
+        Json::Array(items) => items.iter().map(in_words).join(", "),
         other => other.to_string(),
     }
 }

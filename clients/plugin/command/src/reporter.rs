@@ -12,6 +12,7 @@ use counterpart_grpc::{EventHead, Method};
 use counterpart_plugin_launcher::extensions::NEEDS_RECOVERY;
 use counterpart_plugin_launcher::internal::PreviewNote;
 use counterpart_yaml::{Problem, Severity};
+use itertools::Itertools;
 use plugin::types::LogLine;
 use plugin::types::log_line::Level;
 use serde_json::{Value as Json, json};
@@ -150,11 +151,7 @@ impl Reporter {
     /// provider.
     pub(crate) fn end_with(&self, mut failure: Failure) -> Failure {
         let (Failure::Work(message) | Failure::Usage(message)) = &mut failure;
-        *message = message
-            .lines()
-            .map(|line| self.secrets().printable_in_full(line))
-            .collect::<Vec<_>>()
-            .join("\n");
+        *message = message.lines().map(|line| self.secrets().printable_in_full(line)).join("\n");
         if self.format.json {
             let line = self.failed_call.get().cloned();
             let _ = self

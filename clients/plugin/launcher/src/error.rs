@@ -7,6 +7,7 @@ use std::process::ExitStatus;
 use std::time::Duration;
 
 use counterpart_plugin_protocol::{InvalidHandshake, PROTOCOL_VERSION};
+use itertools::Itertools;
 
 use crate::lock_file::{Digest, Signer};
 
@@ -265,5 +266,5 @@ impl From<Reason> for ProviderError {
 /// The message of an error and those of its causes, in one line.
 pub(crate) fn with_causes(error: &dyn std::error::Error) -> String {
     let causes = std::iter::successors(Some(error), |&error| error.source());
-    causes.map(ToString::to_string).collect::<Vec<_>>().join(": ")
+    causes.map(ToString::to_string).join(": ")
 }

@@ -2,6 +2,8 @@
 
 use std::env::consts::{ARCH, OS};
 
+use itertools::Itertools;
+
 /// The platform of this program.
 pub(crate) fn platform() -> String {
     normalize(&format!("{OS}/{ARCH}"))
@@ -9,7 +11,7 @@ pub(crate) fn platform() -> String {
 
 /// Replaces other spellings, such as `macos/aarch64`.
 pub(crate) fn normalize(platform: &str) -> String {
-    platform.split('/').map(usual_word).collect::<Vec<_>>().join("/")
+    platform.split('/').map(usual_word).join("/")
 }
 
 /// Reads a platform that a person has typed.

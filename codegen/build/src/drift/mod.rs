@@ -206,7 +206,7 @@ struct Line {
 
 impl Line {
     fn into_text(self) -> String {
-        let sentence = self.sentences.first().map_or("", String::as_str);
+        let sentence = self.sentences.first().map_or_default(String::as_str);
         let places = match self.sentences.len() {
             0 | 1 => String::new(),
             all => format!(" (and in {})", count(all - 1, "more place")),

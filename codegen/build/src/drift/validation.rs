@@ -57,7 +57,7 @@ pub(super) fn changes(sources: [&str; 2], contracts: Option<[&Contract; 2]>) -> 
             continue;
         }
 
-        let blocks = [&old, &new].map(|checks| checks.get(ty).map_or(&[][..], Vec::as_slice));
+        let blocks = [&old, &new].map(|checks| checks.get(ty).map_or_default(Vec::as_slice));
         let fields = changed_fields(blocks, [before, after], &keeps_rules);
         changes.extend((!fields.is_empty()).then(|| change(ty, after, &fields)));
     }

@@ -2,6 +2,7 @@
 
 use counterpart_emit::{Layout, Membership, Sides};
 use counterpart_model::Contract;
+use itertools::Itertools;
 
 use super::{Settings, UsageError};
 use crate::build::Build;
@@ -66,7 +67,7 @@ pub(super) fn check_options(settings: &Settings, language: Language) -> Result<(
 
 /// Makes the manifest that of an SDK. The user's keys of `[package]` replace these afterwards.
 pub(crate) fn set_defaults(settings: &Settings, contract: &Contract, manifest: &mut ManifestText) {
-    let title = contract.title.split_whitespace().collect::<Vec<_>>().join(" ");
+    let title = contract.title.split_whitespace().join(" ");
     manifest.set("package", "description", format!("Rust client for {title}"));
     let inherits = matches!(
         &settings.layout,

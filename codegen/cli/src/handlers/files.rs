@@ -6,6 +6,7 @@ use counterpart_build::Generation;
 use counterpart_build::write::File;
 use counterpart_emit::identifier;
 use counterpart_model::rpc::StandardService;
+use itertools::Itertools;
 
 use super::declared::{Api, Place, Trait};
 use super::scope::{Import, Scope};
@@ -102,8 +103,8 @@ pub(super) fn module_code(api: &Api<'_>, traits: &[&Trait], modules: BTreeSet<St
 
     let scope = Scope::new(imports.clone(), declared).with_prelude(&api.name, &api.prelude);
     let spell = &mut |module: &str, name: &str| scope.spell(module, name);
-    let code = traits.iter().map(|declared| stub::implementation(api, declared, APP, spell));
-    let code = patterns::explained(&code.collect::<Vec<_>>().join("\n"), "");
+    let mut code = traits.iter().map(|declared| stub::implementation(api, declared, APP, spell));
+    let code = patterns::explained(&code.join("\n"), "");
     format!("{}\nuse crate::{APP};\n\n{code}", import_lines(&imports, &scope))
 }
 

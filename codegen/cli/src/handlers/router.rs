@@ -2,6 +2,7 @@
 
 use counterpart_emit::router_outline;
 use counterpart_model::Contract;
+use itertools::Itertools;
 
 /// An expression for the router of the generated crate, in which `app` handles everything.
 pub(crate) fn router(contract: &Contract, api: &str, app: &str) -> String {
@@ -17,6 +18,7 @@ pub(crate) fn router(contract: &Contract, api: &str, app: &str) -> String {
         return format!("{path}::shared({app}{})", cursor_keys.unwrap_or_default());
     }
     let fields = router.implementations.iter().map(|field| format!("{field}: {app}"));
-    let fields = fields.chain(router.cursor_keys.map(|field| format!("{field}: {cursor_keys}")));
-    format!("{path} {{ {} }}", fields.collect::<Vec<_>>().join(", "))
+    let mut fields =
+        fields.chain(router.cursor_keys.map(|field| format!("{field}: {cursor_keys}")));
+    format!("{path} {{ {} }}", fields.join(", "))
 }

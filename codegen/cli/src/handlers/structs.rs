@@ -9,6 +9,7 @@ use std::str::Lines;
 
 use counterpart_build::write::File;
 use counterpart_build::{Generation, Language};
+use itertools::Itertools;
 
 use super::scope::joined;
 
@@ -51,7 +52,7 @@ impl Structs {
 
     /// Returns the variants of a body with several media types, or nothing for any other type.
     pub(super) fn variants(&self, path: &str) -> &[(String, String)] {
-        self.variants.get(path).map_or(&[], Vec::as_slice)
+        self.variants.get(path).map_or_default(Vec::as_slice)
     }
 
     /// Reads a module's items, up to the line that closes it or else the end of the file.
@@ -130,7 +131,7 @@ fn read_variants(indent: &str, lines: &mut Lines<'_>) -> Vec<(String, String)> {
 fn public_module(file: &File, language: Language) -> Option<String> {
     let path = file.path.strip_circumfix("src/", ".rs")?;
     let depth = if language == Language::Proto { usize::MAX } else { 1 };
-    Some(path.trim_end_matches("/mod").split('/').take(depth).collect::<Vec<_>>().join("::"))
+    Some(path.trim_end_matches("/mod").split('/').take(depth).join("::"))
 }
 
 fn leading_name(code: &str) -> &str {

@@ -1,5 +1,6 @@
 //! Writes handlers whose signatures are complete, and whose bodies are left to the user.
 
+use itertools::Itertools;
 use quote::{ToTokens, format_ident};
 use syn::{
     FnArg, GenericArgument, ImplItem, Pat, PathArguments, ReturnType, TraitItemFn, Type,
@@ -46,7 +47,7 @@ pub(super) fn handlers(
         let inside = text.split_once('\n').and_then(|(_, rest)| rest.strip_suffix("}\n"));
         inside.unwrap_or_default().to_owned()
     };
-    methods.iter().map(text).collect::<Vec<_>>().join("\n")
+    methods.iter().map(text).join("\n")
 }
 
 /// It is an `async fn` where the trait returns a future.

@@ -2,6 +2,7 @@
 
 use counterpart_build::config::Side;
 use counterpart_build::{Generation, Language};
+use itertools::Itertools;
 
 use crate::project::library_name;
 use crate::service::serves_rest;
@@ -128,7 +129,7 @@ impl Needs {
         ));
 
         let width = steps.iter().map(|(step, _)| step.len()).max().unwrap_or_default();
-        let lines = steps.iter().map(|(step, purpose)| format!("  {step:width$}    {purpose}"));
-        lines.collect::<Vec<_>>().join("\n")
+        let mut lines = steps.iter().map(|(step, purpose)| format!("  {step:width$}    {purpose}"));
+        lines.join("\n")
     }
 }

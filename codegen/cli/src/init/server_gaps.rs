@@ -8,6 +8,7 @@ use counterpart_build::{Generation, Product};
 use counterpart_check::lint;
 use counterpart_diagnostic::Span;
 use counterpart_diagnostic::render::escape;
+use itertools::Itertools;
 
 use crate::report::counted;
 use crate::suggested_overlay;
@@ -34,12 +35,12 @@ pub(super) fn print(target: &Target, generation: &Generation) -> Result<(), Stri
         return Ok(());
     }
 
-    let counts = gaps.statuses.iter().map(|(status, count)| {
+    let mut counts = gaps.statuses.iter().map(|(status, count)| {
         format!("{status} ({})", counted(*count, "operation", "operations"))
     });
     eprintln!(
         "note: handlers can only send statuses that the document declares, and these are missing: {}",
-        counts.collect::<Vec<_>>().join(", ")
+        counts.join(", ")
     );
     if !gaps.actions.is_empty() {
         suggested_overlay::print(target, "errors", &gaps.actions)?;

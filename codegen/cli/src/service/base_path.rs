@@ -1,6 +1,7 @@
 //! The path below which a new service has its operations.
 
 use counterpart_model::{Contract, Server};
+use itertools::Itertools;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 /// The path of the first URL in `servers`, such as `/api/v1`; `None` for the root.
@@ -11,7 +12,7 @@ pub(super) fn base_path(contract: &Contract) -> Option<String> {
 }
 
 fn path_of(server: &Server) -> Option<String> {
-    Some(server.base_path()?.split('/').map(encoded).collect::<Vec<_>>().join("/"))
+    Some(server.base_path()?.split('/').map(encoded).join("/"))
 }
 
 fn encoded(segment: &str) -> String {

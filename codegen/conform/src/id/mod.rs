@@ -16,6 +16,7 @@ mod case;
 mod rule;
 
 use counterpart_values::fault::Fault;
+use itertools::Itertools;
 
 pub(crate) use self::case::Case;
 use crate::client::Breakdown;
@@ -297,7 +298,7 @@ fn without_indices(text: &str) -> String {
             number.len() - rest.len() >= least && (rest.is_empty() || rest.starts_with('`'));
         if is_index { format!("*{rest}") } else { step.to_owned() }
     };
-    text.split('/').map(general).collect::<Vec<_>>().join("/")
+    text.split('/').map(general).join("/")
 }
 
 /// Six hexadecimal digits of FNV-1a. The hashers of std may change between releases.

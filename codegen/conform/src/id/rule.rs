@@ -2,6 +2,7 @@
 
 use counterpart_model::{Format, JsonType};
 use counterpart_values::fault::{Count, Excess, Fault, Rule, Unit};
+use itertools::Itertools;
 
 /// A key has at most this many names or values.
 const LISTED: usize = 8;
@@ -22,9 +23,9 @@ fn rule(rule: &Rule) -> String {
         Rule::Json(_) => "is not valid JSON".to_owned(),
         Rule::Utf8 => "is not UTF-8".to_owned(),
         Rule::Type { expected, found } => {
-            let expected: Vec<&str> = expected.iter().copied().map(json_type).collect();
+            let expected = expected.iter().copied().map(json_type).join(" or ");
             let found = found.map(|found| format!(", not {}", json_type(found)));
-            format!("must be {}{}", expected.join(" or "), found.unwrap_or_default())
+            format!("must be {}{}", expected, found.unwrap_or_default())
         }
         Rule::Boolean { found } => format!("must be true or false, not {}", json_type(*found)),
         Rule::Integer { .. } => "must be an integer".to_owned(),

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::{Diagnostics, FileText, Sources};
 use counterpart_document::load::{Disk, Document, Files, Format, MAX_BYTES, Node, parse};
 use counterpart_model::Literal;
+use itertools::Itertools;
 
 use super::action::{object, text};
 use super::yaml;
@@ -143,9 +144,8 @@ fn extended(name: &str, text: &str, actions: &[Literal]) -> Option<String> {
 fn in_brackets(text: &str, list: Node<'_>, actions: &[Literal]) -> Option<String> {
     let end = list.items().last().map_or(list.span().start + 1, |item| item.span().end);
     let (before, after) = text.split_at_checked(end as usize)?;
-    let lines: Vec<String> =
-        actions.iter().map(|action| format!("\n    {}", action.to_json())).collect();
-    Some(format!("{before}{}{}{after}", if list.is_empty() { "" } else { "," }, lines.join(",")))
+    let lines = actions.iter().map(|action| format!("\n    {}", action.to_json())).join(",");
+    Some(format!("{before}{}{}{after}", if list.is_empty() { "" } else { "," }, lines))
 }
 
 fn in_block(text: &str, list: Node<'_>, actions: &[Literal]) -> Option<String> {

@@ -10,6 +10,7 @@ use counterpart_model::{Literal, Operation};
 use counterpart_openapi::{Change, literal, path_string};
 use counterpart_values::json;
 use counterpart_values::resources::title;
+use itertools::Itertools;
 
 use super::action::{Actions, object, text};
 use super::keywords::{allows_type, enum_lacks_null};
@@ -257,7 +258,6 @@ fn required_target(schema: Node<'_>, missing: &BTreeSet<String>, actions: &Actio
     if missing.len() == items(schema, "required").len() {
         return list;
     }
-    let conditions: Vec<String> =
-        missing.iter().map(|name| format!("@ == {}", path_string(name))).collect();
-    format!("{list}[?{}]", conditions.join(" || "))
+    let conditions = missing.iter().map(|name| format!("@ == {}", path_string(name))).join(" || ");
+    format!("{list}[?{conditions}]")
 }

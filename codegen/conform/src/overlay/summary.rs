@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools;
+
 use super::WrittenOverlay;
 use crate::leftovers::Leftovers;
 use crate::report::{Check, Outcome, Report, check};
@@ -92,8 +94,8 @@ impl RepairSummary {
         let general = run.checks().iter().filter(|one| ["run", "document"].contains(&&*one.id));
         let leftovers = run.leftovers.as_ref().map(Leftovers::text).filter(|text| !text.is_empty());
         let leftovers = leftovers.map(|text| {
-            let lines: Vec<&str> = text.trim().lines().map(str::trim_start).collect();
-            check("run", Outcome::Warn, lines.join("\n"))
+            let lines = text.trim().lines().map(str::trim_start).join("\n");
+            check("run", Outcome::Warn, lines)
         });
 
         for remark in general.filter(|one| Some(*one) != outdated).cloned().chain(leftovers) {

@@ -13,6 +13,7 @@ use counterpart_core::formats::Format;
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
 use counterpart_openapi::{literal, path_string};
+use itertools::Itertools;
 use serde_json::Value;
 
 use super::action::{Actions, object, text};
@@ -106,8 +107,8 @@ pub(super) fn widen(repair: &Repair<'_, '_>, names: &[&str], actions: &mut Actio
     if is_extended {
         return actions.update(schema, difference, object(update));
     }
-    let names: Vec<String> = keywords.iter().map(|(name, _)| path_string(name)).collect();
-    let target = format!("{}[{}]", actions.path(schema), names.join(","));
+    let names = keywords.iter().map(|(name, _)| path_string(name)).join(",");
+    let target = format!("{}[{names}]", actions.path(schema));
     actions.remove(&target, "The next action moves these keywords into a union");
     actions.update(schema, difference, object(update));
     actions.note_moved(schema);

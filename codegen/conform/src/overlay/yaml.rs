@@ -1,6 +1,7 @@
 //! Writes actions as YAML.
 
 use counterpart_model::Literal;
+use itertools::Itertools;
 
 /// An object that does not fit into a line of this many bytes gets a line for each property.
 const WIDTH: usize = 120;
@@ -37,14 +38,14 @@ fn flow(value: &Literal) -> String {
     match value {
         Literal::String(text) => string(text),
         Literal::Array(items) => {
-            format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", "))
+            format!("[{}]", items.iter().map(flow).join(", "))
         }
         Literal::Object(members) if !members.is_empty() => {
-            let members: Vec<_> = members
+            let members = members
                 .iter()
                 .map(|(name, value)| format!("{}: {}", string(name), flow(value)))
-                .collect();
-            format!("{{ {} }}", members.join(", "))
+                .join(", ");
+            format!("{{ {members} }}")
         }
         other => other.to_json(),
     }

@@ -6,6 +6,7 @@ use std::fmt;
 use counterpart_check::constraints::{Constraints, Relation};
 use counterpart_check::verdict::{Breaks, Change};
 use counterpart_model::Literal;
+use itertools::Itertools;
 
 use super::constraints::{cases, checked_format, constraints};
 use super::schemas::{Role, unnamed};
@@ -78,7 +79,7 @@ impl fmt::Display for Expression<'_> {
 fn expressions(schema: &Schema) -> Vec<Expression<'_>> {
     let all = schema.rules.iter().map(|source| Expression {
         source,
-        one_line: source.lines().map(str::trim).collect::<Vec<_>>().join(" ").trim().to_owned(),
+        one_line: source.lines().map(str::trim).join(" ").trim().to_owned(),
         is_without_old: schema.rules_without_old.contains(source),
     });
     let mut all: Vec<Expression<'_>> = all.collect();
@@ -118,7 +119,7 @@ fn condition(site: &Site<'_>, keyword: &'static str, old: &Schema, new: &Schema)
     };
     let rest = format!(": `{keyword}` {verb}");
     let change = site.constraint(Relation::wider_if(is_wider), &rest);
-    let [from, to] = [before, after].map(|all| all.into_iter().collect::<Vec<_>>().join(" "));
+    let [from, to] = [before, after].map(|all| all.into_iter().join(" "));
     Some(change.values(format!("{keyword} {from}"), to))
 }
 
@@ -193,10 +194,10 @@ fn text(schema: &Schema, absent: &[&str]) -> String {
     for (keyword, _) in &schema.conditions {
         parts.insert(format!(
             "{keyword}:[{}]",
-            alternatives(schema, keyword, absent).into_iter().collect::<Vec<_>>().join(",")
+            alternatives(schema, keyword, absent).into_iter().join(",")
         ));
     }
-    format!("{{{}}}", parts.into_iter().collect::<Vec<_>>().join(","))
+    format!("{{{}}}", parts.into_iter().join(","))
 }
 
 /// The keywords that contain no schema and no names of properties, as OpenAPI 3.0 writes them.

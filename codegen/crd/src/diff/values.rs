@@ -6,6 +6,7 @@ use std::fmt;
 use counterpart_check::constraints::{Constraint, Keyword, Limit, ValueFormat};
 use counterpart_check::verdict::{Breaks, Change};
 use counterpart_model::{Format, JsonType, Literal};
+use itertools::Itertools;
 
 use super::constraints::{self, LIMITS, checked_format, json_type, relation};
 use super::rules;
@@ -58,9 +59,8 @@ fn json(value: &Literal) -> String {
 fn enumeration(site: &Site<'_>, old: &Schema, new: &Schema) -> Vec<Change> {
     let [before, after] =
         [old, new].map(|schema| schema.values.iter().map(json).collect::<BTreeSet<_>>());
-    let list = |values: &BTreeSet<String>| {
-        values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ")
-    };
+    let list =
+        |values: &BTreeSet<String>| values.iter().map(|value| format!("`{value}`")).join(", ");
     if before.is_empty() && !after.is_empty() {
         let change =
             site.change(&rules::VALUE_REMOVED, &format!(" is now limited to {}", list(&after)));

@@ -2,6 +2,7 @@
 //! for `regex`.
 
 use counterpart_model::Literal;
+use itertools::Itertools;
 
 use crate::schema::{Flag, Schema};
 
@@ -16,8 +17,8 @@ fn object(schema: &Schema, depth: usize) -> String {
         .map(|(keyword, value)| format!("\"{keyword}\":{}", value.to_json()))
         .collect();
     for (keyword, schemas) in &schema.conditions {
-        let schemas: Vec<String> = schemas.iter().map(|one| object(one, depth)).collect();
-        keywords.push(format!("\"{keyword}\":[{}]", schemas.join(",")));
+        let schemas = schemas.iter().map(|one| object(one, depth)).join(",");
+        keywords.push(format!("\"{keyword}\":[{schemas}]"));
     }
     for (keyword, inner) in [("items", &schema.items), ("additionalProperties", &schema.others)] {
         keywords
@@ -32,10 +33,8 @@ fn object(schema: &Schema, depth: usize) -> String {
                 object(inner, depth + 1)
             )
         };
-        keywords.push(format!(
-            "\"properties\":{{{}}}",
-            schema.properties.iter().map(line).collect::<Vec<_>>().join(",")
-        ));
+        keywords
+            .push(format!("\"properties\":{{{}}}", schema.properties.iter().map(line).join(",")));
     }
     format!("{{{}}}", keywords.join(","))
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use counterpart_emit::doc_comment;
 use counterpart_openapi::identifiers;
+use itertools::Itertools;
 
 use super::types::{Declared, Field, Presence, Shape, Type, Types, nullable_defaults};
 use super::{checks, names};
@@ -65,8 +66,8 @@ pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
     if printer.imports.remove("BTreeMap") {
         text.push_str("use std::collections::BTreeMap;\n\n");
     }
-    let imports: Vec<&str> = printer.imports.into_iter().collect();
-    format!("{text}use counterpart_kube::{{{}}};\n{}", imports.join(", "), printer.text)
+    let imports = printer.imports.into_iter().join(", ");
+    format!("{text}use counterpart_kube::{{{imports}}};\n{}", printer.text)
 }
 
 struct Printer<'n> {

@@ -3,6 +3,7 @@
 use counterpart_model::{
     Contract, Docs, ErrorKind, Gate, GateId, Operation, OutsideAnswer, Problem, ProblemId, Served,
 };
+use itertools::Itertools;
 
 /// Returns the page about a contract.
 pub fn page(contract: &Contract) -> String {
@@ -37,8 +38,8 @@ pub(crate) fn table(columns: &[&str], rows: &[Vec<String>]) -> String {
         |column: usize| rows.iter().any(|row| row.get(column).is_some_and(|cell| !cell.is_empty()));
     let used: Vec<usize> = (0..columns.len()).filter(|column| is_used(*column)).collect();
     let line = |cell: &dyn Fn(usize) -> String| {
-        let cells: Vec<String> = used.iter().map(|column| cell(*column)).collect();
-        format!("| {} |\n", cells.join(" | "))
+        let cells = used.iter().map(|column| cell(*column)).join(" | ");
+        format!("| {cells} |\n")
     };
     if used.is_empty() {
         return "None.\n".to_owned();
@@ -51,7 +52,7 @@ pub(crate) fn table(columns: &[&str], rows: &[Vec<String>]) -> String {
 
 /// Text that stays in one cell.
 pub(crate) fn one_line(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").replace('|', "\\|").replace('<', "\\<")
+    text.split_whitespace().join(" ").replace('|', "\\|").replace('<', "\\<")
 }
 
 fn code(text: &str) -> String {

@@ -1,5 +1,7 @@
 //! Literals of Rust and TOML.
 
+use itertools::Itertools;
+
 /// Writes a string literal: a raw one if that saves backslashes.
 pub(crate) fn string(text: &str) -> String {
     let escaped = format!("{text:?}");
@@ -42,7 +44,7 @@ pub(crate) fn list(items: impl IntoIterator<Item = String>) -> String {
 
 /// Joins items with commas.
 pub(crate) fn joined(items: impl IntoIterator<Item = String>) -> String {
-    items.into_iter().collect::<Vec<_>>().join(", ")
+    items.into_iter().join(", ")
 }
 
 /// Writes a string of TOML.

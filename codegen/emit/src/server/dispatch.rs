@@ -209,7 +209,7 @@ fn handler_closure(operation: &Operation, handlers: &str) -> String {
 fn respond_call(operation: &Operation, handler: &str, root: &str, scope: &mut Scope<'_>) -> String {
     // If the handler returns just the body, an extra argument wraps it in the response enum.
     let plain_response = plain_success(operation);
-    let wrap = plain_response.map_or_else(String::new, |response| {
+    let wrap = plain_response.map_or_default(|response| {
         let variant = response_variant(operation, response);
         if response.media.is_empty() { format!(", |()| {variant}") } else { format!(", {variant}") }
     });

@@ -56,7 +56,7 @@ pub(crate) fn list_in<'t>(
     });
 
     let usual = ["data", "items", "results", "entries", "values", "content", "records"].map(stem);
-    let name = |place: &PropertyPath| stem(place.last().map_or("", String::as_str));
+    let name = |place: &PropertyPath| stem(place.last().map_or_default(String::as_str));
     let messages = ["errors", "warnings", "messages", "links"].map(stem);
     lists
         .filter(|(place, _)| name(place) == path.noun || !messages.contains(&name(place)))

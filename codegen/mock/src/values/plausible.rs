@@ -38,7 +38,7 @@ impl Words {
     }
 
     fn last(&self) -> &str {
-        self.0.last().map_or("", String::as_str)
+        self.0.last().map_or_default(String::as_str)
     }
 
     /// Whether the property leads to a further page. With a value, clients would request pages

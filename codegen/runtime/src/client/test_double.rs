@@ -154,7 +154,7 @@ impl TestDouble {
         self.calls()
             .iter()
             .find(|calls| is_same(calls.spec, Q::SPEC))
-            .map_or_else(Vec::new, |calls| calls.requests.clone())
+            .map_or_default(|calls| calls.requests.clone())
     }
 
     fn calls(&self) -> MutexGuard<'_, Vec<Calls>> {

@@ -113,7 +113,7 @@ impl Identity {
 
     /// The values that the last parameter may have.
     pub fn aliases(&self) -> &[Identifier] {
-        self.parts.last().map_or(&[], Vec::as_slice)
+        self.parts.last().map_or_default(Vec::as_slice)
     }
 
     /// Returns true if the two have different values in one place, and so are different resources.

@@ -129,7 +129,7 @@ impl Kinds {
 
     /// The parameters that a resource supplies before the last one of its path.
     pub fn leading(&self, path: &ItemPath) -> &[String] {
-        self.leading.get(&path.template).map_or(&[], Vec::as_slice)
+        self.leading.get(&path.template).map_or_default(Vec::as_slice)
     }
 
     /// The stems of the properties that a path takes although no name suggests it, as

@@ -4,6 +4,7 @@ use crate::json::ValueExt as _;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use itertools::Itertools;
 use serde_json::{Value, json};
 
 /// A `Status` object, or null for an unknown address, whose response is plain text.
@@ -56,8 +57,8 @@ pub(crate) fn cause(reason: &str, field: &str, message: &str) -> Value {
 }
 
 pub(crate) fn describe(causes: &[Value]) -> String {
-    let list = causes
+    let mut list = causes
         .iter()
         .map(|cause| format!("{}: {}", cause["field"].text(), cause["message"].text()));
-    list.collect::<Vec<_>>().join(", ")
+    list.join(", ")
 }

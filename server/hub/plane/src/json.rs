@@ -19,7 +19,7 @@ impl ValueExt for Value {
     }
 
     fn items(&self) -> &[Value] {
-        self.as_array().map_or(&[], Vec::as_slice)
+        self.as_array().map_or_default(Vec::as_slice)
     }
 
     fn members(&self) -> impl Iterator<Item = (&String, &Value)> {

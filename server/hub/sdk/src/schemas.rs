@@ -46,7 +46,7 @@ pub(crate) fn kind_name(schema: &APIResourceSchema) -> String {
 }
 
 pub(crate) fn versions(schema: &APIResourceSchema) -> &[Value] {
-    schema.spec["versions"].as_array().map_or(&[], Vec::as_slice)
+    schema.spec["versions"].as_array().map_or_default(Vec::as_slice)
 }
 
 pub(crate) fn storage_version(schema: &APIResourceSchema) -> Option<&Value> {

@@ -137,7 +137,7 @@ impl Launch {
         if self.directory != site.data() && !self.directory.is_dir() {
             return Err(format!("`directory` is no folder: `{}`", self.directory.display()));
         }
-        let program = self.arguments.first().map_or("", String::as_str);
+        let program = self.arguments.first().map_or_default(String::as_str);
         let path = self.env.get("PATH");
         match which::which_in(program, path, &self.directory) {
             Err(_) if program.contains('/') => {

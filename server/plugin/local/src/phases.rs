@@ -60,7 +60,7 @@ fn command(site: &Site, state: &StackState, name: &str) -> Result<Command, Phase
     };
     let launch = phase.launch(site, process.port, &state.password);
     let mut command =
-        Command::from(launch.command(launch.arguments.first().map_or("", String::as_str)));
+        Command::from(launch.command(launch.arguments.first().map_or_default(String::as_str)));
     command.args(launch.arguments.iter().skip(1));
     Ok(command)
 }

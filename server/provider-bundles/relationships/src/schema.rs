@@ -158,7 +158,7 @@ impl Schema {
     /// Formats a relation or permission as `type#name`.
     pub(crate) fn member_name(&self, member: u32) -> String {
         let found = self.member(member);
-        found.map_or_else(String::new, |member| {
+        found.map_or_default(|member| {
             format!("{}#{}", self.type_name(member.definition), member.name)
         })
     }

@@ -100,7 +100,7 @@ pub(crate) struct Work {
 
 impl Work {
     pub(crate) fn results(&self) -> &[Value] {
-        self.body["results"].as_array().map_or(&[], Vec::as_slice)
+        self.body["results"].as_array().map_or_default(Vec::as_slice)
     }
 
     pub(crate) fn succeeded(&self) -> bool {

@@ -145,9 +145,7 @@ fn run_scenarios(session: &mut Session<'_>, selected: &[&Rule]) {
             continue;
         }
         let rule = scenario.rules.first().and_then(|id| Rule::find(id));
-        session.progress(
-            &rule.map_or_else(String::new, |rule| format!("{} {}", rule.id, rule.sentence)),
-        );
+        session.progress(&rule.map_or_default(|rule| format!("{} {}", rule.id, rule.sentence)));
         session.begin_scenario();
         let result = (scenario.run)(session);
         for id in scenario.rules {

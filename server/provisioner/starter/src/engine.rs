@@ -8,6 +8,7 @@ use std::time::Duration;
 use counterpart::{JsonObject, Uuid};
 use counterpart_process::Failure;
 use counterpart_provisioner_protocol::{inspection_limit, sensitive};
+use itertools::Itertools;
 use provisioner::types::{
     Change, ChangeSet, InspectOutcome, InspectRequest, InspectResource, InspectResult,
     OperationOutcome, OperationState, Outcome, ResultSchema,
@@ -277,11 +278,11 @@ impl Engine {
     fn find(&self, kind: &str, name: &str) -> Result<Arc<dyn ResourceType>, String> {
         let found = self.types.iter().find(|own| own.kind().as_str() == kind && own.name() == name);
         found.cloned().ok_or_else(|| {
-            let own: Vec<String> =
-                self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name())).collect();
+            let own =
+                self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name())).join(" and ");
             let kind = shorten_name(kind);
             let name = shorten_name(name);
-            format!("this provisioner handles {}, not {kind}/{name}", own.join(" and "))
+            format!("this provisioner handles {own}, not {kind}/{name}")
         })
     }
 
@@ -356,7 +357,7 @@ impl Engine {
     /// The present response for an operation; `None` if there is none with this id.
     pub(crate) async fn operation(&self, id: Uuid) -> Result<Option<OperationOutcome>, Failure> {
         // Read first: the operation may end in the meantime.
-        let progress = self.running().get(&id).map_or_else(String::new, Progress::describe);
+        let progress = self.running().get(&id).map_or_default(Progress::describe);
         Ok(self.operations.find(id).await?.map(|state| match state {
             OperationRecord::Running => without_results(OperationState::InProgress, &progress),
             OperationRecord::Ended(outcome) => outcome,

@@ -8,6 +8,7 @@ use std::time::Duration;
 use counterpart::JsonObject;
 use counterpart_process::Failure;
 use counterpart_provisioner_protocol::types::{InspectedSettings, PlanOutputs};
+use itertools::Itertools;
 use provisioner::types::{Action, Change, Kind};
 use serde_json::{Map, Value};
 
@@ -166,10 +167,7 @@ fn differences(present: &Map<String, Value>, wanted: &Map<String, Value>) -> Str
     let differing =
         present.iter().filter_map(|(name, present)| Some((name, present, wanted.get(name)?)));
     let differing = differing.filter(|(_, present, wanted)| present != wanted);
-    differing
-        .map(|(name, present, wanted)| format!("{name} from {present} to {wanted}"))
-        .collect::<Vec<_>>()
-        .join(", ")
+    differing.map(|(name, present, wanted)| format!("{name} from {present} to {wanted}")).join(", ")
 }
 
 async fn apply<R: Resource>(

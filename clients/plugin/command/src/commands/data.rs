@@ -4,6 +4,7 @@ use std::time::SystemTime;
 
 use counterpart_clients::console::Failure;
 use counterpart_plugin_launcher::internal::HostRequest;
+use itertools::Itertools;
 use plugin::method::{BACKUP, RESTORE};
 use plugin::types::{
     BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult,
@@ -40,9 +41,9 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
             expires_at,
         };
         let result = change.call(0, client.backup(request), |_| None).await;
-        let ids =
+        let mut ids =
             result.iter().flat_map(|done: &BackupResult| &done.items).map(|item| item.id.as_str());
-        change.summary = ids.collect::<Vec<_>>().join(" ");
+        change.summary = ids.join(" ");
         let complete = |mut record: Record, done: &BackupResult| {
             let region = envelope(&record.plan).region;
             let known = |item: &BackupItem| KnownBackup {

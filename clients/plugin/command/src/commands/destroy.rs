@@ -5,6 +5,7 @@ use counterpart_grpc::standard::Transport;
 use counterpart_plugin_launcher::TEARDOWN_NEEDS_DESTROY;
 use counterpart_plugin_launcher::extensions::encode_directory;
 use counterpart_plugin_launcher::internal::HostRequest;
+use itertools::Itertools;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
 use plugin::types::{StackResult, StoredPlan, TeardownRequest};
@@ -102,7 +103,7 @@ async fn show_losses(
                 .map(|resource| consent::resource_line("belongs to this stack:", resource)),
         );
     }
-    let places = record.plans().map(place).collect::<Vec<_>>().join(" and in ");
+    let places = record.plans().map(place).join(" and in ");
     session.reporter.note(&format!(
         "`destroy` will delete all resources belonging to `{}` in {places}, and their data will be \
          lost",

@@ -2,6 +2,7 @@
 
 use std::path::{Component, Path};
 
+use itertools::Itertools;
 use sigstore_verify::types::Sha256Hash;
 
 use crate::platform::is_named_for;
@@ -38,7 +39,7 @@ impl Checksums {
     }
 
     pub(crate) fn names(&self) -> String {
-        self.0.iter().map(|line| format!("`{}`", line.name)).collect::<Vec<_>>().join(", ")
+        self.0.iter().map(|line| format!("`{}`", line.name)).join(", ")
     }
 
     /// The name of the file for a platform. Releases also list packages and bills of materials,

@@ -3,6 +3,8 @@
 use std::fs::File;
 use std::os::unix::fs::FileExt;
 
+use itertools::Itertools;
+
 /// Enough for the mark of a tar archive.
 const HEAD: usize = 262;
 
@@ -97,7 +99,7 @@ impl Format {
             return Ok(());
         }
         let built = [Some(if is_for_darwin { "darwin" } else { "linux" }), architecture];
-        let built = built.into_iter().flatten().collect::<Vec<_>>().join("/");
+        let built = built.into_iter().flatten().join("/");
         Err(format!(
             "the executable is for {built}, not for {platform}; pass `--platform` to lock it for \
              another platform"

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use counterpart_core::formats::ip_address::is_loopback;
 use counterpart_files::directory;
 use counterpart_secret_names::is_secret_name;
+use itertools::Itertools;
 use reqwest::Url;
 
 use super::TOKENS_VARIABLE;
@@ -131,8 +132,7 @@ fn has_credentials(url: &Url) -> bool {
 /// The other parameters stay as they were written.
 fn without_credentials(url: &Url) -> Url {
     let parameters = url.query().into_iter().flat_map(|query| query.split('&'));
-    let query =
-        parameters.filter(|parameter| !is_credential(parameter)).collect::<Vec<_>>().join("&");
+    let query = parameters.filter(|parameter| !is_credential(parameter)).join("&");
     let mut public = url.clone();
     public.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
     public.set_fragment(None);

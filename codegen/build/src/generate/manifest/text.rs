@@ -1,5 +1,7 @@
 //! Changes keys of a generated `Cargo.toml`, and keeps the order and the form of all others.
 
+use itertools::Itertools;
+
 /// The lines of each table. The generator writes one line for each key, and an empty line between
 /// tables.
 #[derive(Debug)]
@@ -46,7 +48,7 @@ impl ManifestText {
     }
 
     pub(crate) fn text(&self) -> String {
-        self.tables.iter().map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
+        self.tables.iter().map(|lines| lines.join("\n") + "\n").join("\n")
     }
 
     /// The parsed manifest. It is empty if the text is no valid TOML.

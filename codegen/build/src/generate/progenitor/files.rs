@@ -2,6 +2,7 @@
 
 use counterpart_emit::{File, Layout, Manifest, Options, header};
 use counterpart_progenitor::{Addition, Dependency, Output};
+use itertools::Itertools;
 
 use crate::generate::manifest::text::ManifestText;
 use crate::settings::Settings;
@@ -99,8 +100,8 @@ fn feature(settings: &Settings, module: &Module<'_>) -> String {
     };
     let names = module.code.dependencies.iter().map(|one| one.name);
     let optional = names.filter(|name| settings.dependencies.get(*name).is_none_or(is_optional));
-    let entries: Vec<String> = optional.map(|name| format!("\"dep:{name}\"")).collect();
-    format!("{} = [{}]", module.feature, entries.join(", "))
+    let entries = optional.map(|name| format!("\"dep:{name}\"")).join(", ");
+    format!("{} = [{entries}]", module.feature)
 }
 
 fn file(path: &str, text: String) -> File {

@@ -13,6 +13,7 @@ use std::hash::Hash;
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_secret, stem};
 use counterpart_values::resources::{Address, ItemPath, serial_number};
+use itertools::Itertools;
 use serde_json::Value;
 
 use super::fields::fields_in;
@@ -157,8 +158,7 @@ fn are_pairs_distinct(first: &Column, second: &Column) -> bool {
 }
 
 fn is_distinct<T: Hash + Eq>(mut values: impl Iterator<Item = T>) -> bool {
-    let mut seen = HashSet::new();
-    values.all(|value| seen.insert(value))
+    values.all_unique()
 }
 
 fn parent_ids(address: &Address) -> Option<&[String]> {

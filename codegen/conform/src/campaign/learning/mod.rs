@@ -198,5 +198,5 @@ impl<'c> Learner<'_, 'c> {
 
 /// The last path parameter's value: `3` for `/pets/7/notes/3`.
 fn last_id(address: &Address) -> &str {
-    address.ids.last().map_or("", String::as_str)
+    address.ids.last().map_or_default(String::as_str)
 }

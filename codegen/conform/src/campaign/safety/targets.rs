@@ -277,7 +277,7 @@ impl<'c> Knowledge<'c> {
         let paths = item_paths(operation);
         let Some((path, parents)) = paths.split_last() else { return Continue(true) };
         let ids = draft.ids();
-        let id = ids.last().map_or("", String::as_str);
+        let id = ids.last().map_or_default(String::as_str);
         let address = Address::new(path, &ids);
         let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
         let is_borrowed_id =

@@ -7,6 +7,7 @@ use counterpart_diagnostic::render::escape;
 use counterpart_model::{Method, Operation, Place};
 use counterpart_values::names::is_id;
 use counterpart_values::resources::is_reading;
+use itertools::Itertools;
 
 use super::security::refused_credentials;
 use crate::campaign::findings::{Finding, Record};
@@ -393,9 +394,5 @@ fn value_flag(name: &str) -> String {
 
 /// `5 × 200, 1 × 404`
 fn counted(responses: &BTreeMap<u16, usize>) -> String {
-    responses
-        .iter()
-        .map(|(status, count)| format!("{count} × {status}"))
-        .collect::<Vec<_>>()
-        .join(", ")
+    responses.iter().map(|(status, count)| format!("{count} × {status}")).join(", ")
 }

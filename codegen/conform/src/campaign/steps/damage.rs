@@ -339,7 +339,7 @@ fn is_on_other_page(read: &Read, seen: &Seen, rechecks: &[Recheck<'_>]) -> bool 
 /// Whether an array is shorter than before, or no longer has one of its IDs.
 fn has_lost_items(before: Option<&Value>, now: Option<&Value>) -> bool {
     let Some(Value::Array(before)) = before else { return false };
-    let now = now.and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
+    let now = now.and_then(Value::as_array).map_or_default(Vec::as_slice);
     let mut ids = before.iter().filter_map(|item| item.get("id"));
     now.len() < before.len() || ids.any(|id| now.iter().all(|item| item.get("id") != Some(id)))
 }

@@ -22,6 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::references::{in_definition, in_operation, in_problem};
 use counterpart_model::{Contract, ErrorKind, Operation, ProblemId, TypeId};
+use itertools::Itertools;
 
 use crate::print::literal::{joined, string};
 
@@ -54,7 +55,7 @@ impl Condition {
 
     /// The names in backticks, with "or" between them.
     pub(crate) fn in_words(&self) -> String {
-        self.0.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(" or ")
+        self.0.iter().map(|name| format!("`{name}`")).join(" or ")
     }
 
     /// Returns true if an item with the `other` condition exists wherever one with this does.

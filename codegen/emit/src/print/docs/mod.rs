@@ -7,6 +7,7 @@ mod markdown;
 mod preformatted;
 
 use counterpart_model::Docs;
+use itertools::Itertools;
 
 use self::line::Line;
 use super::WIDTH;
@@ -140,8 +141,8 @@ fn leading_sentence(part: &mut [Line]) -> Option<&mut String> {
 /// The summary, and the first paragraph of the description.
 pub(crate) fn abridged(docs: &Docs) -> Docs {
     let first_paragraph = |text: &str| {
-        let lines = text.trim().lines().take_while(|line| !line.trim().is_empty());
-        lines.collect::<Vec<_>>().join("\n")
+        let mut lines = text.trim().lines().take_while(|line| !line.trim().is_empty());
+        lines.join("\n")
     };
     Docs {
         summary: docs.summary.clone(),

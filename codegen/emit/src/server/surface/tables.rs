@@ -75,12 +75,12 @@ impl Tables {
 
     /// `Prepared::INVALID_BODY`
     pub(super) fn response(&self, id: PreparedId) -> String {
-        format!("{RESPONSES}::{}", self.response_names.get(&id.0).map_or("", String::as_str))
+        format!("{RESPONSES}::{}", self.response_names.get(&id.0).map_or_default(String::as_str))
     }
 
     /// `Prepared::EMPTY_PATCH_REJECTION`
     pub(super) fn rejection(&self, id: PreparedId) -> String {
-        format!("{RESPONSES}::{}", self.rejection_names.get(&id.0).map_or("", String::as_str))
+        format!("{RESPONSES}::{}", self.rejection_names.get(&id.0).map_or_default(String::as_str))
     }
 
     /// `Schemes::BEARER`

@@ -74,7 +74,7 @@ impl Listing {
 
     /// The comma-separated prefixes of the backend's paths that need no token.
     pub(crate) fn public_paths(&self) -> &str {
-        self.entry.annotations().get(PUBLIC_PATHS).map_or("", String::as_str)
+        self.entry.annotations().get(PUBLIC_PATHS).map_or_default(String::as_str)
     }
 }
 

@@ -11,6 +11,7 @@ use crate::catalogue::{Catalogue, Listing, Survey};
 use counterpart_hub_protocol::kinds::{APIExport, ClaimOrigin, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use hub_crds::catalog_entry::PermissionClaim as DeclaredClaim;
+use itertools::Itertools;
 use kube::ResourceExt;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
@@ -145,12 +146,8 @@ fn resolve<'e>(
         [] => Err("no export has this kind".to_owned()),
         [only] => Ok(only.hash),
         several => {
-            let owners: Vec<_> =
-                several.iter().map(|source| format!("`{}`", source.owner)).collect();
-            Err(format!(
-                "{} have this kind; list only one of them in `dependencies`",
-                owners.join(" and ")
-            ))
+            let owners = several.iter().map(|source| format!("`{}`", source.owner)).join(" and ");
+            Err(format!("{owners} have this kind; list only one of them in `dependencies`"))
         }
     }
 }

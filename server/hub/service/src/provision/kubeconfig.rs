@@ -5,6 +5,7 @@ use crate::proxy::read_authorities;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_process::Failure;
+use itertools::Itertools;
 use serde_json::{Value, json};
 
 /// The hub as the server in kubeconfigs.
@@ -66,8 +67,8 @@ pub(super) fn has_token(text: &str, token: &str) -> bool {
 
 fn pem(certificate: &[u8]) -> String {
     let encoded = STANDARD.encode(certificate);
-    let lines: Vec<_> = encoded.as_bytes().chunks(64).map(String::from_utf8_lossy).collect();
-    format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
+    let lines = encoded.as_bytes().chunks(64).map(String::from_utf8_lossy).join("\n");
+    format!("-----BEGIN CERTIFICATE-----\n{lines}\n-----END CERTIFICATE-----\n")
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use http::header::{
     LOCATION, PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, TE, TRAILER, TRANSFER_ENCODING, UPGRADE,
 };
 use http::{HeaderMap, HeaderName, HeaderValue};
+use itertools::Itertools;
 use std::net::IpAddr;
 
 /// Fields that only concern a single connection.
@@ -57,10 +58,10 @@ pub(super) fn prepare_request(
     remove_hop_by_hop(headers);
     let earlier_hops =
         headers.get_all("x-forwarded-for").iter().filter_map(|value| value.to_str().ok());
-    let hops: Vec<_> = earlier_hops
+    let hops = earlier_hops
         .map(str::to_owned)
         .chain(forwarding.peer.map(|peer| peer.to_string()))
-        .collect();
+        .join(", ");
 
     // Some frameworks do not tell `_` from `-` in names.
     let is_set_by_hub = |name: &HeaderName| {
@@ -74,7 +75,7 @@ pub(super) fn prepare_request(
 
     let (scheme, host) = forwarding.origin.split_once("://").unwrap_or_default();
     for (name, value) in [
-        ("x-forwarded-for", hops.join(", ").as_str()),
+        ("x-forwarded-for", hops.as_str()),
         ("x-forwarded-host", host),
         ("x-forwarded-prefix", forwarding.prefix),
         ("x-forwarded-proto", scheme),

@@ -59,7 +59,7 @@ pub(crate) async fn list(
     // Every slug is greater than the empty string, which therefore starts the first page.
     const SQL: &str =
         concat!("SELECT ", columns!(), " FROM bundles WHERE slug > $1 ORDER BY slug LIMIT $2 + 0");
-    let after = after.map_or("", Slug::as_str);
+    let after = after.map_or_default(Slug::as_str);
     page(session.rows(SQL, &[after.into(), one_more(limit)]).await?, limit, bundle)
 }
 

@@ -70,7 +70,7 @@ pub(crate) async fn list(
 ) -> Result<Page<Cloud>, StoreError> {
     const SQL: &str =
         concat!("SELECT ", columns!(), " FROM clouds WHERE slug > $1 ORDER BY slug LIMIT $2 + 0");
-    let after = after.map_or("", Slug::as_str);
+    let after = after.map_or_default(Slug::as_str);
     page(session.rows(SQL, &[after.into(), one_more(limit)]).await?, limit, cloud)
 }
 

@@ -66,7 +66,7 @@ pub(crate) async fn load(session: &mut impl Session) -> Result<Vec<String>, Stor
                        relationship LIMIT $2 + 0";
     let mut all: Vec<String> = Vec::new();
     loop {
-        let after = all.last().map_or("", String::as_str);
+        let after = all.last().map_or_default(String::as_str);
         let page = texts(&session.rows(SQL, &[after.into(), BATCH.into()]).await?)?;
         if page.is_empty() {
             return Ok(all);

@@ -65,7 +65,7 @@ impl Session<'_> {
         } else if let Err(mismatch) = self.compare(&request, &response) {
             self.violate("P-03", mismatch, &request);
         }
-        let results = body["results"].as_array().map_or(&[][..], Vec::as_slice);
+        let results = body["results"].as_array().map_or_default(Vec::as_slice);
         self.exercise(&["P-92"]);
         for result in results {
             for warning in decode::<InspectedSettings>(&result["spec"]).warnings {

@@ -7,6 +7,8 @@
 //! The name keeps a copy under another name from counting as ours. The limit is the one that was
 //! last applied. Other lines of the comment belong to the users, and are kept.
 
+use itertools::Itertools;
+
 const PREFIX: &str = "Managed by counterpart-provisioner as ";
 const LIMIT: &str = "; connection limit ";
 
@@ -20,12 +22,9 @@ pub(super) fn applied_limit(comment: &str, name: &str) -> Option<i32> {
 
 /// The comment with a mark, which replaces earlier ones.
 pub(super) fn with_mark(comment: &str, name: &str, limit: Option<i32>) -> String {
-    let mark = format!(
-        "{PREFIX}{name}{}",
-        limit.map_or_else(String::new, |limit| format!("{LIMIT}{limit}"))
-    );
+    let mark = format!("{PREFIX}{name}{}", limit.map_or_default(|limit| format!("{LIMIT}{limit}")));
     let others = comment.lines().filter(|line| !line.starts_with(PREFIX));
-    others.chain([mark.as_str()]).collect::<Vec<_>>().join("\n")
+    others.chain([mark.as_str()]).join("\n")
 }
 
 /// What follows the name in its mark.

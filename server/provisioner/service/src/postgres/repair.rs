@@ -1,6 +1,7 @@
 //! Creates what is missing, and repairs the rest in place. Nothing here drops anything.
 
 use counterpart_provisioner_starter::Failure;
+use itertools::Itertools;
 
 use super::mark::with_mark;
 use super::server::{identifier, literal};
@@ -69,10 +70,7 @@ impl Site<'_> {
             Some(format!("COMMENT ON ROLE {name} IS {}", literal(&comment))),
             role.is_none_or(|role| !role.is_inherited).then(|| self.survey.join(&self.name)),
         ];
-        self.postgres
-            .server
-            .execute(&statements.into_iter().flatten().collect::<Vec<_>>().join("; "))
-            .await
+        self.postgres.server.execute(&statements.into_iter().flatten().join("; ")).await
     }
 
     /// Lets the role log in with the stored password. Limits that do not lock it out are left to

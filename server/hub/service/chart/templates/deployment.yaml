@@ -10,9 +10,6 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "hub.metadata" . | nindent 2 }}
-  annotations:
-    # Tells the next upgrade that this chart hides no duplicate variables. See `_env.tpl`.
-    counterpart/extra-env: replaces
 spec:
   replicas: {{ .Values.replicas }}
   selector:

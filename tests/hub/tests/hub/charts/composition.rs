@@ -8,12 +8,6 @@ use counterpart_test_support::root;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
-pub(super) const RELEASE_0_1_6: &str = "73bfd134";
-pub(super) const RELEASE_0_1_7: &str = "38fd8646";
-/// The releases up to 0.1.12 have the same charts.
-pub(super) const RELEASE_0_1_8: &str = "7e8d2eb9";
-pub(super) const RELEASE_0_2_0: &str = "29296e9e";
-
 pub(super) fn bundles(changes: &Value) -> Installation {
     let values = json!({
         "image": "server",
@@ -24,9 +18,9 @@ pub(super) fn bundles(changes: &Value) -> Installation {
     Installation { name: "bundles", namespace: "counterpart", chart, values: with(values, changes) }
 }
 
-/// A chart as a release shipped it.
-pub(super) fn released_chart(release: &str, name: &str) -> PathBuf {
-    root().join("tests/compatibility/fixtures").join(release).join("charts").join(name)
+/// A chart as 0.2.0 shipped it.
+pub(super) fn released_chart(name: &str) -> PathBuf {
+    root().join("tests/compatibility/fixtures/29296e9e/charts").join(name)
 }
 
 /// An installation of each current chart, with the name for [`released_chart`].
@@ -93,29 +87,8 @@ fn default_names_and_selectors_match_the_released_charts() {
         release.objects().iter().map(identity).collect()
     };
     for (name, current) in all_charts() {
-        let expected = identities(&current);
-        for release in [RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, RELEASE_0_2_0] {
-            let released = Installation { chart: released_chart(release, name), ..current.clone() };
-            assert_eq!(identities(&released), expected);
-        }
-    }
-}
-
-/// Upgrades read this annotation from the live Deployment, so a chart that changed it would replace
-/// the containers of a release.
-#[test]
-fn the_extra_env_annotation_matches_the_released_charts() {
-    const ANNOTATION: &str = "counterpart/extra-env";
-    let Some(helm) = Helm::find() else { return };
-    let annotation = |installation: &Installation| {
-        let release = helm.render(installation).unwrap();
-        let deployment = release.objects().iter().find(|object| object["kind"] == "Deployment");
-        deployment.unwrap()["metadata"]["annotations"][ANNOTATION].clone()
-    };
-    for (name, current) in all_charts() {
-        let chart = released_chart(RELEASE_0_1_8, name);
-        assert_eq!(annotation(&Installation { chart, ..current.clone() }), "replaces");
-        assert_eq!(annotation(&current), "replaces");
+        let released = Installation { chart: released_chart(name), ..current.clone() };
+        assert_eq!(identities(&released), identities(&current));
     }
 }
 
@@ -173,11 +146,6 @@ fn the_charts_can_share_a_parent() {
     let folder = tempfile::tempdir().unwrap();
     let mut parent = parent_chart(folder.path());
     parent.values["second"]["enabled"] = false.into();
-    // An older provider's templates must not replace those of the current chart.
-    let templates = folder.path().join("templates");
-    std::fs::create_dir(&templates).unwrap();
-    let older = released_chart(RELEASE_0_1_6, "provider").join("templates/_parts.tpl");
-    std::fs::copy(older, templates.join("_parts.tpl")).unwrap();
 
     let release = helm.render(&parent).unwrap();
 

@@ -61,10 +61,18 @@ impl Kubernetes {
     /// Runs a Helm command that takes a chart and values, such as `upgrade --reuse-values`.
     #[track_caller]
     pub(super) fn deploy(&self, command: &str, installation: &Installation) {
+        self.try_deploy(command, installation).unwrap();
+    }
+
+    pub(super) fn try_deploy(
+        &self,
+        command: &str,
+        installation: &Installation,
+    ) -> Result<String, String> {
         let Installation { name, namespace, chart, values } = installation;
         self.write("values.json", &values.to_string());
         let arguments = format!("{command} --namespace={namespace} --values=values.json {name}");
-        run_client(self.command(&self.helm, &arguments).arg(chart)).unwrap();
+        run_client(self.command(&self.helm, &arguments).arg(chart))
     }
 
     #[track_caller]
@@ -170,7 +178,7 @@ impl Kubernetes {
         self.servers.push(server);
     }
 
-    fn kubectl(&self, arguments: &str) -> Result<String, String> {
+    pub(super) fn kubectl(&self, arguments: &str) -> Result<String, String> {
         run_client(&mut self.command(&self.kubectl, arguments))
     }
 

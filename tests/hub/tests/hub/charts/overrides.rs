@@ -1,11 +1,6 @@
 //! Upgrades from released charts keep the variables that `extraEnv` overrides, as do rollbacks.
-//!
-//! The 0.1.6 charts list such a variable twice, and Helm's patches can't tell the entries apart.
 
-use super::composition::{
-    RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, RELEASE_0_2_0, all_charts, containers,
-    override_all, released_chart,
-};
+use super::composition::{all_charts, containers, override_all, released_chart};
 use super::kubernetes::Kubernetes;
 use counterpart_test_support::charts::helm::{Helm, Installation, copy_folder, items, text};
 use counterpart_test_support::components::soak_component;
@@ -43,18 +38,16 @@ fn check_upgrades(old_helm: &str, new_helm: &str) {
             chart,
             current,
         };
-        for release in [RELEASE_0_1_6, RELEASE_0_1_7, RELEASE_0_1_8, RELEASE_0_2_0] {
-            keep_then_change_override(&mut history, release);
-            override_every_variable(&mut history, release);
-            add_override_before_upgrading(&mut history, release);
-        }
+        keep_then_change_override(&mut history);
+        override_every_variable(&mut history);
+        follow_the_advice_for_duplicates(&mut history);
         upgrade_as_subchart(&mut history);
     }
 }
 
-fn keep_then_change_override(history: &mut History<'_>, release: &str) {
+fn keep_then_change_override(history: &mut History<'_>) {
     let original = history.extra_env("first");
-    history.install(release, &original);
+    history.install(&original);
     let installed = history.live_pod();
 
     history.upgrade(&original);
@@ -71,9 +64,9 @@ fn keep_then_change_override(history: &mut History<'_>, release: &str) {
 }
 
 /// Swaps `value` and `valueFrom`, also for variables that a chart lists after `extraEnv`.
-fn override_every_variable(history: &mut History<'_>, release: &str) {
+fn override_every_variable(history: &mut History<'_>) {
     let overrides = override_all(&Helm::find().unwrap().render(&history.current).unwrap());
-    history.install(release, &overrides);
+    history.install(&overrides);
     let installed = history.live_pod();
 
     history.upgrade(&overrides);
@@ -83,28 +76,29 @@ fn override_every_variable(history: &mut History<'_>, release: &str) {
     history.uninstall();
 }
 
-/// With a 0.1.6 chart, this puts a duplicate in Helm's manifest but not in the Deployment.
-fn add_override_before_upgrading(history: &mut History<'_>, release: &str) {
+/// The released charts can leave a variable in the Deployment twice.
+fn follow_the_advice_for_duplicates(history: &mut History<'_>) {
     let extra_env = history.extra_env("first");
-    history.install(release, &json!([]));
-    let released = history.installation(released_chart(release, history.chart), &extra_env);
-    history.cluster.deploy("upgrade", &released);
-    let name = history.live_pod()["containers"][0]["name"].clone();
+    history.cluster.use_helm(history.old_helm);
+    // Server-side apply, which is Helm 4's default, rejects duplicates.
+    let command =
+        if history.cluster.uses_helm_3() { "install" } else { "install --server-side=false" };
+    let twice = json!([extra_env[0], extra_env[0]]);
+    history.cluster.deploy(command, &history.installation(released_chart(history.chart), &twice));
+
+    history.cluster.use_helm(history.new_helm);
+    let current = history.installation(history.current.chart.clone(), &extra_env);
+    let refusal = history.cluster.try_deploy("upgrade", &current).unwrap_err();
+    let (_, advice) = refusal.split_once("run `kubectl ").expect(&refusal);
+    history.cluster.kubectl(advice.split('`').next().unwrap()).unwrap();
 
     history.upgrade(&extra_env);
-    let is_replaced = history.live_pod()["containers"][0]["name"] != name;
-    assert_eq!(is_replaced, release == RELEASE_0_1_6, "{}", history.chart);
-
-    history.roll_back(2);
-    for variables in effective_variables(&history.live_pod()) {
-        assert_eq!(variables[text(&extra_env[0]["name"])], &extra_env[0]);
-    }
     history.uninstall();
 }
 
 fn upgrade_as_subchart(history: &mut History<'_>) {
     let extra_env = history.extra_env("first");
-    history.install(RELEASE_0_1_6, &extra_env);
+    history.install(&extra_env);
 
     let folder = tempfile::tempdir().unwrap();
     let subchart = history.installation(history.current.chart.clone(), &extra_env);
@@ -148,13 +142,10 @@ impl History<'_> {
         installation
     }
 
-    fn install(&mut self, release: &str, extra_env: &Value) {
+    fn install(&mut self, extra_env: &Value) {
         self.cluster.use_helm(self.old_helm);
-        // Server-side apply, which is Helm 4's default, rejects duplicates.
-        let needs_flag = release == RELEASE_0_1_6 && !self.cluster.uses_helm_3();
-        let command = if needs_flag { "install --server-side=false" } else { "install" };
-        let released = self.installation(released_chart(release, self.chart), extra_env);
-        self.cluster.deploy(command, &released);
+        let released = self.installation(released_chart(self.chart), extra_env);
+        self.cluster.deploy("install", &released);
     }
 
     /// Upgrades to the current chart, and checks the variables.

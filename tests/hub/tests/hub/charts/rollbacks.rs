@@ -1,11 +1,10 @@
 //! Installs, upgrades and rolls back all three charts against a real Kubernetes API server.
 
 use super::composition::{
-    RELEASE_0_1_6, RELEASE_0_1_8, RELEASE_0_2_0, all_charts, bundles, containers, override_all,
-    parent_chart, released_chart,
+    all_charts, bundles, containers, override_all, parent_chart, released_chart,
 };
 use super::kubernetes::Kubernetes;
-use counterpart_test_support::charts::helm::{Helm, Installation, items};
+use counterpart_test_support::charts::helm::{Helm, Installation};
 use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
 
@@ -13,19 +12,16 @@ use serde_json::{Value, json};
 fn the_charts_install_upgrade_and_roll_back() {
     let Some(cluster) = Kubernetes::start(&["counterpart", "kedge"]) else { return };
     for (name, current) in all_charts() {
-        for release in [RELEASE_0_1_6, RELEASE_0_1_8, RELEASE_0_2_0] {
-            upgrade_from_release(&cluster, release, name, &current);
-        }
+        upgrade_from_release(&cluster, name, &current);
     }
     move_to_spicedb_and_back(&cluster);
-    move_back_from_released_chart(&cluster);
     upgrade_parent_chart(&cluster);
 }
 
 /// Goes from the released chart to the current one, overrides its variables, and rolls back to
 /// each revision.
-fn upgrade_from_release(cluster: &Kubernetes, release: &str, name: &str, current: &Installation) {
-    let chart = released_chart(release, name);
+fn upgrade_from_release(cluster: &Kubernetes, name: &str, current: &Installation) {
+    let chart = released_chart(name);
     cluster.deploy("install", &Installation { chart, ..current.clone() });
     let released = cluster.finish_rollout(current);
 
@@ -33,12 +29,6 @@ fn upgrade_from_release(cluster: &Kubernetes, release: &str, name: &str, current
     change_values(cluster, current, json!({ "image": "next" }));
     let upgraded = cluster.finish_rollout(current);
     assert_eq!(upgraded[0]["template"]["spec"]["containers"][0]["image"], "next");
-    if name == "hub" {
-        // The reused values have `closedBackends: false`.
-        let variables = &upgraded[0]["template"]["spec"]["containers"][0]["env"];
-        let closed = json!({ "name": "COUNTERPART_CLOSED_BACKENDS", "value": "true" });
-        assert!(items(variables).contains(&closed), "{variables}");
-    }
 
     let overrides = override_all(&Helm::find().unwrap().render(current).unwrap());
     let mut with_overrides = current.clone();
@@ -69,17 +59,6 @@ fn move_to_spicedb_and_back(cluster: &Kubernetes) {
     cluster.roll_back(&release, 1);
     wait_for_checker(cluster, &release, &without_spicedb());
     assert_eq!(cluster.finish_rollout(&release), embedded);
-}
-
-/// The released chart didn't set `rollingUpdate`, so Helm has to own it before it can remove it.
-fn move_back_from_released_chart(cluster: &Kubernetes) {
-    let release = Installation { name: "moved", ..bundles(&with_spicedb()) };
-    let released =
-        Installation { chart: released_chart(RELEASE_0_1_6, "bundles"), ..release.clone() };
-    cluster.deploy("install", &released);
-    cluster.finish_rollout(&release);
-
-    switch_checker(cluster, &release, &without_spicedb());
 }
 
 fn upgrade_parent_chart(cluster: &Kubernetes) {

@@ -5,9 +5,6 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "quickstart.provider.metadata" . | nindent 2 }}
-  annotations:
-    # Tells the next upgrade that there are no hidden duplicate variables. See `_env.tpl`.
-    counterpart/extra-env: replaces
 spec:
   replicas: {{ .Values.replicas }}
   selector:

@@ -72,6 +72,11 @@ impl MediaTypes {
 
         let (title, status) = (title(observation.operation), observation.response.status);
         let difference = format!("{title} responds with {status} and {label}");
+        // As events, any other text would be an empty stream.
+        let mut lines = observation.response.body.split(|byte| *byte == b'\n');
+        let is_mislabeled =
+            label == "text/event-stream" && !lines.any(|line| line.starts_with(b"data:"));
+        let label = if is_mislabeled { "*/*".to_owned() } else { label };
         let labels = self.0.entry(entry.identity()).or_default();
         labels.declared = declared.iter().map(|media| media.media_type.clone()).collect();
         labels.new.insert(label, difference);

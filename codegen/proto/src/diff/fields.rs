@@ -187,8 +187,8 @@ fn behaviors([before, after]: [&MessageDescriptor; 2], [old, new]: [&Field; 2]) 
         descriptors.each_ref().map(|field| field.as_ref().is_some_and(test))
     };
     // A server clears a newly marked field in the direction that loses it.
-    let marks: [(_, _, fn(Difference) -> Difference); 2] = [
-        ("`OUTPUT_ONLY`", has(is_output_only), Difference::only_forward),
+    let marks = [
+        ("`OUTPUT_ONLY`", has(is_output_only), Difference::only_forward as fn(_) -> _),
         ("`INPUT_ONLY`", has(is_input_only), Difference::only_backward),
     ];
 

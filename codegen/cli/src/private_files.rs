@@ -54,7 +54,8 @@ fn is_ignored(real: &Path) -> bool {
 /// current directory unless that holds the user's home. Both arguments are real paths.
 fn is_near(file: &Path, directory: &Path) -> bool {
     let projects = directory.ancestors().filter(|above| exists(&above.join("Cargo.toml")));
-    let is_project = |here: &PathBuf| home_dir().is_none_or(|home| !home.starts_with(here));
+    let home = home_dir().and_then(|home| home.canonicalize().ok());
+    let is_project = |here: &PathBuf| home.is_none_or(|home| !home.starts_with(here));
     let others =
         [repository_around(directory), Path::new(".").canonicalize().ok().filter(is_project)];
     let mut all = projects.chain([directory]).chain(others.iter().flatten().map(|it| &**it));

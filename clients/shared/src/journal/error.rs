@@ -13,7 +13,8 @@ pub enum JournalError {
     Busy(String),
     #[error(transparent)]
     Open(#[from] OpenError),
-    /// A statement failed. Nothing of its transaction was written.
+    /// A statement failed. Nothing of its transaction was written. It has no source, because the
+    /// errors of sqlx repeat theirs, so a chain would print the same message several times.
     #[error("failed to read or write the state: {}", explain(.0))]
     Statement(sqlx::Error),
 }
@@ -63,5 +64,3 @@ impl From<sqlx::Error> for JournalError {
         Self::Statement(error)
     }
 }
-
-// The errors of sqlx repeat their sources, so a chain would print the same message several times.

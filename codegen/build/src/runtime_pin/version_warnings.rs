@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use semver::Version;
+use semver::{Version, VersionReq};
 
 use super::lock_file::{Locked, locked_packages};
 use super::source::{allows_own_version, named_release};
@@ -25,7 +25,17 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
     let headline = format!("`{}` uses a different runtime than the generator", folder.display());
     let locked = Locked::find(folder, &RUNTIMES.map(|(name, _)| name));
     let (found, pinned) = match &package.runtime {
-        Runtime::Workspace | Runtime::Version(_) => return None,
+        Runtime::Workspace => return None,
+        Runtime::Version(requirement) => {
+            // Cargo keeps a locked version for as long as the requirement allows it.
+            let allowed: VersionReq = requirement.parse().ok()?;
+            let version = locked.map(|locked| locked.version).filter(is_older)?;
+            return allowed.matches(&version).then(|| {
+                format!(
+                    "{headline}: version {version} (from `Cargo.lock`)\n  help: run `cargo update`"
+                )
+            });
+        }
         Runtime::Path(path) => {
             let path = shortened(&folder.join(path));
             let version = version_in(&path).filter(is_older)?;

@@ -74,8 +74,12 @@ impl MediaTypes {
         let difference = format!("{title} responds with {status} and {label}");
         // As events, any other text would be an empty stream.
         let mut lines = observation.response.body.split(|byte| *byte == b'\n');
-        let is_mislabeled =
-            label == "text/event-stream" && !lines.any(|line| line.starts_with(b"data:"));
+        let is_mislabeled = label == "text/event-stream"
+            && !lines.any(|line| {
+                ["data:", "event:", "id:", "retry:", ":"]
+                    .iter()
+                    .any(|start| line.starts_with(start.as_bytes()))
+            });
         let label = if is_mislabeled { "*/*".to_owned() } else { label };
         let labels = self.0.entry(entry.identity()).or_default();
         labels.declared = declared.iter().map(|media| media.media_type.clone()).collect();

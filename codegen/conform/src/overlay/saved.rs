@@ -35,7 +35,8 @@ impl Response {
                 head.status
             ));
         }
-        let declared = operation.responses.iter().flat_map(|success| &success.media);
+        let declared =
+            operation.responses.iter().filter(|_| head.status < 300).flat_map(|one| &one.media);
         let label = head.header("content-type").unwrap_or_default();
         if declared.filter(|media| is_in_range(label, &media.media_type)).any(|media| {
             matches!(

@@ -105,7 +105,9 @@ impl Stack {
     }
 
     pub(crate) fn place(&self) -> Place {
-        Place { folder: self.folder.display().to_string(), machine: whoami::hostname().ok() }
+        // Elsewhere, the name can change with the network.
+        let machine = whoami::hostname().ok().filter(|_| cfg!(target_os = "linux"));
+        Place { folder: self.folder.display().to_string(), machine }
     }
 
     pub(crate) fn site(&self) -> Site {

@@ -111,7 +111,9 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
     assert!(expected.remove("COUNTERPART_JWT_SECRET_FILE"));
     // Kubernetes stops routing to a terminating pod by itself.
     assert!(expected.remove("COUNTERPART_SHUTDOWN_DELAY"));
-    expected.extend(["SSL_CERT_DIR", "SSL_CERT_FILE"].map(str::to_owned));
+    expected.extend(
+        ["COUNTERPART_CLOSED_BACKENDS", "SSL_CERT_DIR", "SSL_CERT_FILE"].map(str::to_owned),
+    );
     assert_eq!(variables(&release), expected);
 
     let rule = &release.find("Ingress").unwrap()["spec"]["rules"][0];
@@ -125,10 +127,13 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
 }
 
 #[test]
-fn the_retired_value_for_closed_backends_can_be_reused() {
+fn an_older_image_gets_closed_backends_whatever_values_are_reused() {
     let Some(helm) = Helm::find() else { return };
-    let reused = helm.render(&hub(&json!({ "providers": { "closedBackends": false } }))).unwrap();
-    assert_eq!(reused.pod(), helm.render(&hub(&json!({}))).unwrap().pod());
+    for values in [json!({}), json!({ "providers": { "closedBackends": false } })] {
+        let release = helm.render(&hub(&values)).unwrap();
+        let closed = json!({ "name": "COUNTERPART_CLOSED_BACKENDS", "value": "true" });
+        assert!(release.pod()["containers"][0]["env"].as_array().unwrap().contains(&closed));
+    }
 }
 
 #[test]

@@ -107,8 +107,7 @@ fn repairs_add_up_before_the_crate_lists_the_overlay() {
 
 #[test]
 fn a_stream_is_only_declared_as_events_if_it_has_some() {
-    for (body, expected) in [("data: 1\n\n", "text/event-stream\": {}"), ("{}\n{}\n", "*/*\": {}")]
-    {
+    for (body, expected) in [("data: 1\n\n", "text/event-stream: {}"), ("{}\n{}\n", "*/*\": {}")] {
         let saved = format!("HTTP/1.1 200 OK\nContent-Type: text/event-stream\n\n{body}");
         let printed = repair(&client("events"), "report", saved, 0);
         assert!(printed.contains(expected), "{printed}");

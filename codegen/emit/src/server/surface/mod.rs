@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{
     Aggregate, AuditPlace, AuditWhen, Bind, Contract, Cursor, ErrorKind, Fault, GateId, Operation,
-    Outside, Phase, Policy, RejectRule, Status,
+    Outside, Policy, RejectRule, Status,
 };
 
 use self::tables::Tables;
@@ -143,10 +143,7 @@ fn contract_fields(contract: &Contract, tables: &Tables) -> Vec<Field> {
     vec![
         ("contract", string(&contract.name.wire)),
         ("version", string(&contract.version.text)),
-        (
-            "phases",
-            list(contract.phases.iter().map(|phase| format!("Phase::{}", phase_name(*phase)))),
-        ),
+        ("phases", list(contract.phases.iter().map(|phase| format!("Phase::{phase:?}")))),
         ("schemes", tables.all_schemes()),
         ("responses", tables.all_responses()),
         ("service_errors", list(contract.outside.iter().map(outside))),
@@ -199,11 +196,7 @@ fn faults(operation: &Operation, tables: &Tables) -> Vec<Field> {
             let name = answer.parameter.as_deref().unwrap_or("*");
             parameters.push(format!("({}, {})", string(name), tables.response(answer.answer)));
         } else {
-            faults.push(format!(
-                "(Fault::{}, {})",
-                fault_name(answer.fault),
-                tables.response(answer.answer)
-            ));
+            faults.push(format!("(Fault::{:?}, {})", answer.fault, tables.response(answer.answer)));
         }
     }
     let fields = [("faults", faults), ("parameters", parameters)];
@@ -331,44 +324,5 @@ fn outside_name(outside: Outside) -> &'static str {
         Outside::LongTarget => "UriTooLong",
         Outside::LargeHeaders => "HeadersTooLarge",
         Outside::Overload => "Overloaded",
-    }
-}
-
-fn fault_name(fault: Fault) -> &'static str {
-    match fault {
-        Fault::Unauthenticated => "Unauthenticated",
-        Fault::NotProvisioned => "NotProvisioned",
-        Fault::Parameter => "Parameter",
-        Fault::CursorInvalid => "CursorInvalid",
-        Fault::CursorForeign => "CursorForeign",
-        Fault::Denied => "Denied",
-        Fault::GateUnavailable => "GateUnavailable",
-        Fault::NotAcceptable => "NotAcceptable",
-        Fault::MediaType => "MediaType",
-        Fault::TooLarge => "TooLarge",
-        Fault::Unreadable => "Unreadable",
-        Fault::Shape => "Shape",
-        Fault::Constraint => "Constraint",
-        Fault::Timeout => "Timeout",
-        Fault::Panic => "Panic",
-        Fault::Answer => "Answer",
-    }
-}
-
-fn phase_name(phase: Phase) -> &'static str {
-    match phase {
-        Phase::Unauthenticated => "Unauthenticated",
-        Phase::NotProvisioned => "NotProvisioned",
-        Phase::Parameter => "Parameter",
-        Phase::Cursor => "Cursor",
-        Phase::Gate => "Gate",
-        Phase::NotAcceptable => "NotAcceptable",
-        Phase::MediaType => "MediaType",
-        Phase::TooLarge => "TooLarge",
-        Phase::Unreadable => "Unreadable",
-        Phase::Reject => "Reject",
-        Phase::Shape => "Shape",
-        Phase::Constraint => "Constraint",
-        Phase::RejectShape => "RejectShape",
     }
 }

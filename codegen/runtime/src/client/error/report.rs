@@ -12,6 +12,7 @@ use crate::client::{Client, Transport};
 use crate::json::DecodeError;
 use crate::message::{Effect, InternalCause};
 use bytes::Bytes;
+use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
 use std::fmt;
 use std::sync::OnceLock;
@@ -157,7 +158,14 @@ impl Report {
     /// How to repair the document, if a body or a path doesn't match it.
     fn repair(&self, cause: &Cause) -> Option<String> {
         let is_mismatch = match cause {
-            Cause::Decode(failure) => matches!(failure.error, Some(DecodeError::Invalid(_))),
+            // A client tries to read a body without a specific media type as JSON.
+            Cause::Decode(failure) => {
+                matches!(failure.error, Some(DecodeError::Invalid(_)))
+                    || failure
+                        .headers
+                        .get(CONTENT_TYPE)
+                        .is_some_and(|label| label == "application/octet-stream")
+            }
             Cause::Undocumented(_) => true,
             _ => false,
         };

@@ -72,6 +72,8 @@ SSL_CERT_DIR: /etc/ssl/certs
 
 COUNTERPART_POD_NAMESPACE: {{ $providers.namespace | quote }}
 COUNTERPART_PROVIDER_SERVER_URL: {{ $providers.serverUrl | quote }}
+# `helm upgrade --reuse-values` can keep a 0.1 image, whose backends are open without this.
+COUNTERPART_CLOSED_BACKENDS: "true"
 {{- if $providers.throughHub }}
 {{- $_ := required "set publicUrl, which providers.throughHub puts into kubeconfigs" .Values.publicUrl }}
 COUNTERPART_KUBECONFIGS_THROUGH_HUB: "true"

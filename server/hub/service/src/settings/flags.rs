@@ -85,7 +85,7 @@ pub(crate) struct ServeFlags {
     /// compare `type` or validate responses against the contract file.
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
-    /// Has no effect, since backends are always closed. Stored settings can have it
+    /// Has no effect, since backends are always closed. The chart sets it for older images
     #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS", hide = true)]
     closed_backends: bool,
     /// Reject requests to `/clusters/`, `/services/apiexport/` and `/shards/` instead of proxying

@@ -11,7 +11,7 @@ It fails if the live container lists a variable twice. Helm patches `env` by nam
 {{- range concat ($pod.initContainers | default list) ($pod.containers | default list) }}
 {{- $live := include "bundles.names" (.env | default list) | fromJsonArray }}
 {{- if lt (len (uniq $live)) (len $live) }}
-{{- fail (printf "the `%s` container lists a variable twice, which Helm can't patch; run `kubectl delete deployment %s --namespace %s --cascade=orphan`, which keeps the pods running, then upgrade again" .name $fullname $namespace) }}
+{{- fail (printf "the `%s` container lists a variable twice, which Helm can't patch; remove any duplicate from `extraEnv`, run `kubectl delete deployment %s --namespace %s --cascade=orphan`, which keeps the pods running, then upgrade again" .name $fullname $namespace) }}
 {{- end }}
 {{- end }}
 

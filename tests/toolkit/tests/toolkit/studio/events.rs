@@ -123,7 +123,7 @@ async fn unknown_names_and_invalid_data_do_not_end_a_stream() {
 async fn a_tolerant_client_keeps_unknown_events() {
     use tolerant::types::WatchOkEvent as Kind;
 
-    let body = "event: ping\ndata: {\"a\n\nevent: unrecognized\ndata: b\n\n";
+    let body = "event: ping\ndata: {\"a\n\nevent: unrecognized\ndata: b\n\ndata: [DONE]\n\n";
     let client = tolerant::client::Client::new(responding("text/event-stream", body));
     let events = client.watch().await.unwrap();
     let received: Vec<_> = events.map_ok(|event| event.data).try_collect().await.unwrap();

@@ -7,5 +7,5 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: { required: [clubId], properties: { clubId: { type: string, readOnly: true } } }
+            schema: { required: [clubId], properties: { clubId: { type: string, readOnly: true }, name: {} } }
       responses: { '204': { description: Done. }, '400': { description: Invalid. } }

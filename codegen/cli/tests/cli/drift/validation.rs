@@ -1,6 +1,7 @@
 //! Changes to a proto's validation rules.
 
 use std::fs;
+use std::path::PathBuf;
 
 use counterpart_test_support::root;
 
@@ -64,10 +65,10 @@ fn a_line_names_each_field_whose_rules_changed() {
     }
 }
 
-#[test]
-fn a_new_generator_alone_lists_nothing() {
-    let fixture = root().join("tests/compatibility/fixtures/29296e9e/data/till");
-    let copy = folder("drift-till");
+/// Copies the `till` sample of a release, with its crate in `crates/api`.
+fn stored_till(release: &str) -> PathBuf {
+    let fixture = root().join(format!("tests/compatibility/fixtures/{release}/data/till"));
+    let copy = folder(&format!("drift-till-{release}"));
     for (from, to) in [("crates/till", "crates/api"), ("programs", "programs")] {
         let files = contents(&fixture.join(from)).into_iter().filter(|(path, _)| path.is_file());
         for (path, bytes) in files {
@@ -76,6 +77,20 @@ fn a_new_generator_alone_lists_nothing() {
             fs::write(target, bytes).unwrap();
         }
     }
+    copy
+}
+
+#[test]
+fn a_crate_from_an_early_release_is_regenerated_without_a_comparison() {
+    let crates = stored_till("50d1d47").join("crates");
+    edit(&crates.join("api/counterpart.toml"), "interface = \"v1\"", "");
+    assert!(notes(&crates, &[]).contains("weren't compared"));
+    assert_eq!(notes(&crates, &["--check"]), "");
+}
+
+#[test]
+fn a_new_generator_alone_lists_nothing() {
+    let copy = stored_till("29296e9e");
     let crates = copy.join("crates");
     assert_eq!(notes(&crates, &["--dry-run"]), "");
 

@@ -62,6 +62,11 @@ impl Misfit {
     }
 }
 
+/// Returns the number of a body's properties that its type declares.
+pub(crate) fn count_declared(validator: &Validator<'_>, ty: &Type, body: &Value) -> usize {
+    object_type(validator, ty, body).map_or(0, |object| count(&names(object), body))
+}
+
 fn object_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> Option<&'t Object> {
     validator.types().definition_of(actual_type(validator, ty, value))?.shape.object()
 }

@@ -3,7 +3,7 @@
 use counterpart_core::media_type::lowercase_essence;
 use counterpart_model::{
     Content, Contract, ErrorKind, HeaderField, Kind, Media, Method, Operation, Presence, Problem,
-    Status, Types,
+    Status, Type, Types,
 };
 use counterpart_values::bodies::{Faults, WrongPart, check_json, check_problem};
 use counterpart_values::fault::{Fault, Rule};
@@ -144,12 +144,21 @@ pub(crate) fn find_misfit(
     operation: &Operation,
     response: &Response,
 ) -> Option<Misfit> {
+    Misfit::find(validator, json_type(contract, operation, response)?, &response.json()?)
+}
+
+/// Returns the type that the contract declares for a response, if that's JSON.
+pub(crate) fn json_type<'c>(
+    contract: &'c Contract,
+    operation: &'c Operation,
+    response: &Response,
+) -> Option<&'c Type> {
     let media_type = response.header("content-type")?;
     let declared = candidates(contract, operation, response).ok()?;
     let Body::Media(media) = declared.first()?.body else { return None };
     let found = media.iter().find(|media| is_in_range(media_type, &media.media_type))?;
     let Content::Json(ty) = &found.content else { return None };
-    Misfit::find(validator, ty, &response.json()?)
+    Some(ty)
 }
 
 /// Returns true if the contract has a body for the status and the media type of a response.

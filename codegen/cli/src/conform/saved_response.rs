@@ -41,7 +41,7 @@ impl Repair<'_> {
             let same = document.contract.operations.get(index);
             let same = same.filter(|one| one.names.wire == operation.names.wire);
             let same = same.ok_or("the new actions make the operation unusable; review them")?;
-            overlay.observe_saved(&document.contract, same, &response);
+            overlay.observe_saved(&document.contract, same, &response)?;
             Ok::<_, String>(Pass { written: overlay.write()?, reports: Vec::new() })
         };
         let mut passes = Vec::new();

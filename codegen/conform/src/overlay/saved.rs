@@ -2,13 +2,16 @@
 
 use counterpart_diagnostic::FileText;
 use counterpart_model::{Content, Contract, Operation, Status};
+use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 use reqwest::Url;
 
 use super::redirects::other_spelling;
 use super::{Observation, Overlay};
 use crate::client::Response;
-use crate::response::{compare, find_misfit, is_in_range};
+use crate::envelope::count_declared;
+use crate::id::Key;
+use crate::response::{Comparison, compare, find_misfit, is_in_range, json_type};
 use crate::{Side, Validator};
 
 const EXPECTED: &str = "expected what `curl -i` prints or `Error::save_response` writes";
@@ -98,23 +101,72 @@ fn head_of_json(body: &str, operation: &Operation) -> Result<Response, String> {
 
 impl Overlay {
     /// Records where a [saved](Response::from_saved) response differs from the document.
-    pub fn observe_saved(&self, contract: &Contract, operation: &Operation, response: &Response) {
+    ///
+    /// Fails if the response seems to be that of another request.
+    pub fn observe_saved(
+        &self,
+        contract: &Contract,
+        operation: &Operation,
+        response: &Response,
+    ) -> Result<(), String> {
         let validator = &Validator::new(&contract.types, Side::Response);
-        self.observe(&Observation {
+        let url = redirected_url(operation, response).unwrap_or_default();
+        if !url.is_empty() && url.ends_with('/') != operation.path.text.ends_with('/') {
+            return Err("the response redirects to the documented path; save the response from \
+                        there, with `curl -iL`"
+                .to_owned());
+        }
+
+        let observation = Observation {
             contract,
             validator,
             operation,
-            url: &redirected_url(operation, response).unwrap_or_default(),
+            url: &url,
             is_first_attempt: true,
             is_saved: true,
             response,
             comparison: &compare(contract, validator, operation, response),
-            misfit: find_misfit(contract, validator, operation, response).as_ref(),
+            misfit: None,
             needs_declaration: true,
             is_private: &|_| false,
             was_written: &|_| false,
-        });
+        };
+        if let Some(other) = likelier_operation(&observation) {
+            return Err(format!(
+                "the body is missing required properties of {}, and matches {}; select the \
+                 operation that you called, or replace its schema by hand",
+                title(operation),
+                title(other)
+            ));
+        }
+        let misfit = find_misfit(contract, validator, operation, response);
+        self.observe(&Observation { misfit: misfit.as_ref(), ..observation });
+        Ok(())
     }
+}
+
+/// Returns another operation if a success is missing required properties, and most of its own
+/// are only declared by that operation. A repair would make all of a wrong type's fields optional.
+fn likelier_operation<'o>(observation: &Observation<'o>) -> Option<&'o Operation> {
+    let Observation { contract, validator, operation, response, comparison, .. } = *observation;
+    let body = response.json().filter(|_| response.status < 300 && is_incomplete(comparison))?;
+    let declared_by = |operation| {
+        json_type(contract, operation, response)
+            .map_or(0, |ty| count_declared(validator, ty, &body))
+    };
+    // Without any of its own properties, the body is an envelope, or is refused anyway.
+    let own = Some(declared_by(operation)).filter(|count| *count > 0)?;
+    contract.operations.iter().find(|other| {
+        declared_by(other) > 2 * own
+            && !is_incomplete(&compare(contract, validator, other, response))
+    })
+}
+
+fn is_incomplete(comparison: &Comparison<'_>) -> bool {
+    comparison.mismatches.iter().any(|one| match &*one.key {
+        Key::InvalidBody(_, fault) => matches!(*fault.rule, Rule::Required(_)),
+        _ => false,
+    })
 }
 
 /// Returns the request's URL, if a redirect's target is the operation's path apart from a trailing
@@ -127,5 +179,7 @@ fn redirected_url(operation: &Operation, response: &Response) -> Option<String> 
         return None;
     }
     url.set_path(&other_spelling(url.path()));
+    url.set_query(None);
+    url.set_fragment(None);
     Some(url.into())
 }

@@ -27,6 +27,11 @@ paths:
                   cached: { type: boolean }
                   name: { type: string, maxLength: 3 }
                   kind: { const: rows }
+                  links: { properties: { next: { type: string } } }
+  /file:
+    get:
+      responses:
+        '200': { description: A., content: { application/json: { schema: { properties: { name: {}, path: {}, size: {} } } } } }
   /export:
     get:
       operationId: export
@@ -121,6 +126,9 @@ fn what_is_not_repaired_is_named() {
     for (operation, saved, code, expected) in [
         ("query", r#"{"cached":true,"name":"a","kind":"cells"}"#, 1, "/kind"),
         ("query", r#"{"error":"down"}"#, 1, "reports a failure"),
+        ("query", r#"{"cached":true,"name":"a","links":{"64x64":"b"}}"#, 1, "may be a map"),
+        ("query", r#"{"name":"a","path":"b","size":1}"#, 2, "matches GET /file"),
+        ("query", "HTTP/1.1 302 Found\nLocation: /query?a=b\n\n", 2, "`curl -iL`"),
         ("query", page, 1, "a web page"),
         ("query", &page.replace("200", "202"), 1, "a web page"),
         ("query", "HTTP/1.1 200 OK\nContent-Type: text/plain\n\ndown", 1, "text/plain"),

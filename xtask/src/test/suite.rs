@@ -180,7 +180,7 @@ fn run_watched(command: &mut Command, variables: &Variables, log: &Path) -> io::
     let silence =
         if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
     // Tests run cargo in these folders.
-    let builds = ["debug/deps", "generated-crates/debug/deps"].map(|deps| target().join(deps));
+    let builds = ["debug", "generated-crates/debug"].map(|folder| target().join(folder));
     watch::wait_unless_silent(command.spawn()?, log, &builds, silence)
 }
 

@@ -1,12 +1,11 @@
 //! Ends a test program that hangs, so that the run still finishes, and shows which test it was.
 
-use std::collections::BTreeSet;
 use std::fs::{self, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::Child;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
-use std::time::{Duration, Instant, SystemTime};
+use std::time::{Duration, SystemTime};
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -17,12 +16,10 @@ use super::report;
 /// Each test prints a line when it ends. The slowest ones take a few minutes on a busy machine.
 pub(super) const SILENCE: Duration = Duration::from_mins(20);
 
-const PAUSE: Duration = Duration::from_secs(1);
-
 /// Waits for a program, and kills it once the whole run has made no progress for as long as `limit`.
 ///
 /// Its own silence proves nothing, since it can wait for the build folder that another suite holds.
-/// Progress is output in any log next to its own, and a new file in one of the `builds`.
+/// Progress is output in any log next to its own, or a changed file in one of the `builds`.
 pub(super) fn wait_unless_silent(
     program: Child,
     log: &Path,
@@ -33,8 +30,10 @@ pub(super) fn wait_unless_silent(
     let (running, ended) = mpsc::channel();
     let (usage, was_killed) = std::thread::scope(|scope| {
         let watcher = scope.spawn(move || {
-            falls_silent(|| last_changes(log, builds), limit, &ended)
-                && kill(process, Signal::SIGKILL).is_ok()
+            let logs = log.parent().unwrap_or(log);
+            let latest =
+                || builds.iter().map(|one| last_change(one)).fold(last_change(logs), Ord::max);
+            falls_silent(latest, limit, &ended) && kill(process, Signal::SIGKILL).is_ok()
         });
         let usage = program.wait4();
         drop(running);
@@ -51,30 +50,28 @@ pub(super) fn wait_unless_silent(
 }
 
 /// Returns `false` as soon as the program has ended, which closes the channel.
-fn falls_silent<T: PartialEq>(
-    state: impl Fn() -> T,
+fn falls_silent(
+    last_change: impl Fn() -> SystemTime,
     limit: Duration,
     ended: &Receiver<()>,
 ) -> bool {
-    let mut known = state();
-    let mut last_progress = Instant::now();
-    while ended.recv_timeout(PAUSE) == Err(RecvTimeoutError::Timeout) {
-        let present = state();
-        if present != known {
-            known = present;
-            last_progress = Instant::now();
-        } else if last_progress.elapsed() >= limit {
+    let mut remaining = limit;
+    while ended.recv_timeout(remaining) == Err(RecvTimeoutError::Timeout) {
+        remaining = limit.saturating_sub(last_change().elapsed().unwrap_or_default());
+        if remaining.is_zero() {
             return true;
         }
     }
     false
 }
 
-fn last_changes(log: &Path, builds: &[PathBuf]) -> BTreeSet<SystemTime> {
-    let logs = log.parent().and_then(|folder| fs::read_dir(folder).ok()).into_iter().flatten();
-    let logs = logs.flatten().map(|entry| entry.path());
-    let paths = logs.chain(builds.iter().cloned());
-    paths.filter_map(|path| fs::metadata(path).ok()?.modified().ok()).collect()
+/// Returns the time of the latest change at or below a path. That doesn't depend on the layout of
+/// a build directory, which Cargo may change.
+fn last_change(path: &Path) -> SystemTime {
+    let Ok(metadata) = path.symlink_metadata() else { return SystemTime::UNIX_EPOCH };
+    let entries = metadata.is_dir().then(|| fs::read_dir(path).ok()).flatten();
+    let below = entries.into_iter().flatten().flatten().map(|entry| last_change(&entry.path()));
+    below.chain(metadata.modified()).max().unwrap_or(SystemTime::UNIX_EPOCH)
 }
 
 #[cfg(test)]
@@ -83,7 +80,7 @@ mod tests {
     use std::process::Command;
 
     use super::*;
-    use crate::workspace::target;
+    use crate::workspace::{cargo, target};
 
     #[test]
     fn only_a_program_that_stays_silent_is_killed() {
@@ -101,20 +98,19 @@ mod tests {
     }
 
     #[test]
-    fn the_output_and_the_builds_of_other_suites_are_progress() {
+    fn a_build_and_a_rebuild_are_progress() {
         let folder = target().join("tmp/xtask-progress");
-        let _ = fs::remove_dir_all(&folder);
-        let builds = [folder.join("deps")];
-        let log = folder.join("logs/own.log");
-        fs::create_dir_all(log.parent().unwrap()).unwrap();
+        fs::create_dir_all(folder.join("src")).unwrap();
+        let manifest = "[package]\nname = 'tiny'\nedition = '2024'\n[workspace]\n";
+        fs::write(folder.join("Cargo.toml"), manifest).unwrap();
 
-        let mut states = vec![last_changes(&log, &builds)];
-        fs::write(log.with_file_name("other.log"), "test a ... ok").unwrap();
-        states.push(last_changes(&log, &builds));
-        assert_ne!(states[0], states[1]);
-
-        fs::create_dir(&builds[0]).unwrap();
-        fs::File::open(&builds[0]).unwrap().set_modified(SystemTime::UNIX_EPOCH).unwrap();
-        assert_ne!(states[1], last_changes(&log, &builds));
+        for code in ["", "pub struct Edit;"] {
+            fs::write(folder.join("src/lib.rs"), code).unwrap();
+            let edited = last_change(&folder);
+            let mut build = cargo();
+            build.args(["check", "--quiet", "--target-dir=target"]).current_dir(&folder);
+            assert!(build.env_remove("CARGO_BUILD_BUILD_DIR").status().unwrap().success());
+            assert!(last_change(&folder.join("target/debug")) > edited);
+        }
     }
 }

@@ -44,7 +44,7 @@ impl Annotation {
         let mut lines = vec![diagnostic.message.clone()];
         lines.extend(label.map(|label| label.text.clone()).filter(|text| !text.is_empty()));
         lines.extend(diagnostic.notes.iter().map(|note| format!("note: {note}")));
-        if let Some(help) = &diagnostic.help {
+        if let Some(help) = &diagnostic.full_help() {
             lines.extend(format!("help: {help}").lines().map(str::to_owned));
         }
 

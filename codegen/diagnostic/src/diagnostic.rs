@@ -66,6 +66,8 @@ pub struct Diagnostic {
     pub notes: Vec<String>,
     /// How to fix the problem.
     pub help: Option<String>,
+    /// The overlay actions that apply the help, in order. Each is a line of YAML without backticks.
+    pub actions: Vec<String>,
     /// Who gets an error instead.
     pub error_for: Option<ErrorFor>,
 }
@@ -99,6 +101,7 @@ impl Diagnostic {
             labels: Vec::new(),
             notes: Vec::new(),
             help: None,
+            actions: Vec::new(),
             error_for: match code.server_rule {
                 ServerRule::Plain => None,
                 ServerRule::Acceptable => Some(ErrorFor::ServersUnlessAccepted),
@@ -138,9 +141,23 @@ impl Diagnostic {
 
     /// Sets the help text, which explains how to fix the problem.
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = Some(help.into());
-        self
+    pub fn help(self, help: impl Into<String>) -> Self {
+        Self { help: Some(help.into()), actions: Vec::new(), ..self }
+    }
+
+    /// Sets the help text, and the overlay actions that apply it.
+    #[must_use]
+    pub fn help_with_actions(self, help: &str, actions: &[String]) -> Self {
+        Self { actions: actions.to_vec(), ..self.help(help) }
+    }
+
+    /// Returns the help as it's printed, followed by its overlay actions.
+    pub fn full_help(&self) -> Option<String> {
+        let help = self.help.clone()?;
+        if self.actions.is_empty() {
+            return Some(help);
+        }
+        Some(format!("{help}; in an overlay: `{}`", self.actions.join("`, `")))
     }
 
     /// If `text` contains an invisible character, reports it as the cause and replaces the help.
@@ -312,7 +329,7 @@ impl Diagnostics {
         self.all.retain(|diagnostic| {
             let places: Vec<Span> = diagnostic.labels.iter().map(|label| label.span).collect();
             let words =
-                (diagnostic.message.clone(), diagnostic.notes.clone(), diagnostic.help.clone());
+                (diagnostic.message.clone(), diagnostic.notes.clone(), diagnostic.full_help());
             let is_new = seen.insert((diagnostic.code.id, diagnostic.severity, words, places));
             if !is_new && is_dropped_check(diagnostic) {
                 self.losses.checks = self.losses.checks.saturating_sub(1);

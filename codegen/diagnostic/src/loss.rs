@@ -85,30 +85,3 @@ impl LossKind {
         }
     }
 }
-
-/// The words between the advice of a help and its actions.
-const BEFORE_ACTIONS: &str = "; in an overlay: `";
-const BETWEEN_ACTIONS: &str = "`, `";
-
-impl Diagnostic {
-    /// Sets the help to `advice`, followed by the overlay actions that apply it. Each action must
-    /// be a single line of YAML without backticks.
-    #[must_use]
-    pub fn help_with_actions(self, advice: &str, actions: &[String]) -> Self {
-        if actions.is_empty() {
-            return self.help(advice);
-        }
-        self.help(format!("{advice}{BEFORE_ACTIONS}{}`", actions.join(BETWEEN_ACTIONS)))
-    }
-
-    /// Returns the help without its overlay actions.
-    pub fn advice(&self) -> Option<&str> {
-        self.help.as_deref()?.split(BEFORE_ACTIONS).next()
-    }
-
-    /// Returns the help's overlay actions, in the order they must be applied.
-    pub fn actions(&self) -> impl Iterator<Item = &str> {
-        let parts = self.help.as_deref().and_then(|help| help.split_once(BEFORE_ACTIONS));
-        parts.into_iter().flat_map(|(_, all)| all.trim_end_matches('`').split(BETWEEN_ACTIONS))
-    }
-}

@@ -25,7 +25,7 @@ pub(super) fn lines(diagnostics: &Diagnostics, sources: &Sources) -> String {
             location: labels.first().map_or_default(|label| label.location),
             labels,
             notes: &diagnostic.notes,
-            help: diagnostic.help.as_deref(),
+            help: diagnostic.full_help(),
             missing_operations: missing.get(&Some(diagnostic.key())).map(Vec::as_slice),
         };
         out += &to_text(&line);
@@ -44,7 +44,7 @@ struct Line<'a> {
     location: Location<'a>,
     labels: Vec<JsonLabel<'a>>,
     notes: &'a [String],
-    help: Option<&'a str>,
+    help: Option<String>,
     /// The operations that are skipped because of this diagnostic.
     #[serde(skip_serializing_if = "Option::is_none")]
     missing_operations: Option<&'a [&'a str]>,

@@ -117,7 +117,7 @@ pub(crate) fn print(generation: &Generation, audience: Audience, settings: &Path
     let diagnostics = &product.diagnostics;
     let mut losses = render::loss_report(diagnostics, Some(&product.sources), Style::Coloured);
     let mut causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
-    if causes.any(|cause| cause.actions().next().is_some()) {
+    if causes.any(|cause| !cause.actions.is_empty()) {
         losses += &format!(
             "note: to apply these actions, save them in a file that starts with `overlay: 1.1.0`, \
              `info: {{ title: Repairs, version: 1.0.0 }}` and `actions:`, then \

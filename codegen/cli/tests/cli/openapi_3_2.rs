@@ -131,7 +131,7 @@ fn the_overlay_for_a_security_requirement_by_uri_keeps_the_scheme() {
     let schemes =
         "components: { securitySchemes: { key: { type: apiKey, in: header, name: X-Key } } }";
     let found = repair(&project("3.2-security", &operation, schemes), "CP1560");
-    let actions: Vec<&str> = found[0].actions().collect();
+    let actions: Vec<&str> = found[0].actions.iter().map(String::as_str).collect();
     assert!(
         actions.len() == 2 && actions[1].ends_with(r#"update: { "key": [] } }"#),
         "{actions:?}"

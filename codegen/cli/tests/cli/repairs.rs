@@ -40,12 +40,12 @@ fn apply_each(document: &Path, scratch: &Path) -> BTreeSet<&'static str> {
     let Some(before) = generate(document, &[], scratch) else { return BTreeSet::new() };
     let place = |found: &Diagnostic| (found.code.id, found.labels.first().map(|label| label.span));
     let mut applied = BTreeSet::new();
-    for found in before.diagnostics.iter().filter(|found| found.actions().next().is_some()) {
+    for found in before.diagnostics.iter().filter(|found| !found.actions.is_empty()) {
         // A public document can have dozens of these, which differ only in their path.
         if found.code == codes::lint::UNDESCRIBED_BODY && applied.contains(found.code.id) {
             continue;
         }
-        let actions: Vec<&str> = found.actions().collect();
+        let actions: Vec<&str> = found.actions.iter().map(String::as_str).collect();
         let after = generate(document, &actions, scratch).unwrap();
         let case = format!("{}: {actions:?}", document.display());
 

@@ -23,7 +23,8 @@ struct PathAction<'a> {
 /// Returns the actions of all the diagnostics in order, without duplicates.
 #[must_use]
 pub fn combined<'d>(diagnostics: impl Iterator<Item = &'d Diagnostic>) -> Vec<String> {
-    let mut repairs: Vec<Vec<&str>> = diagnostics.map(|found| found.actions().collect()).collect();
+    let mut repairs: Vec<Vec<&str>> =
+        diagnostics.map(|found| found.actions.iter().map(String::as_str).collect()).collect();
     let mut seen = HashSet::new();
     repairs.retain(|repair| seen.insert(repair.clone()));
 

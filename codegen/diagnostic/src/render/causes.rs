@@ -57,10 +57,9 @@ pub(super) fn by_cause(diagnostics: &Diagnostics) -> Vec<Diagnostic> {
 
 /// All that a diagnostic says, without its positions and overlay actions.
 fn wording(diagnostic: &Diagnostic) -> String {
-    let Diagnostic { code, severity, message, labels, notes, .. } = diagnostic;
-    let advice = diagnostic.advice();
+    let Diagnostic { code, severity, message, labels, notes, help, .. } = diagnostic;
     let labels: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
-    format!("{code} {severity} {message:?} {labels:?} {notes:?} {advice:?}")
+    format!("{code} {severity} {message:?} {labels:?} {notes:?} {help:?}")
 }
 
 /// Removes the text between backticks.
@@ -88,7 +87,7 @@ fn merged(first: &Diagnostic, others: &[&Diagnostic]) -> Diagnostic {
     }
     let hidden = places.len().saturating_sub(SHOWN - 1);
     let mut diagnostic = first.clone();
-    if let Some(advice) = first.advice() {
+    if let Some(advice) = &first.help {
         let all = std::iter::once(first).chain(others.iter().copied());
         diagnostic = diagnostic.help_with_actions(advice, &actions::combined(all));
     }

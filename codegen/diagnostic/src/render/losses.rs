@@ -62,7 +62,7 @@ fn entry(kind: LossKind, losses: &[&Loss], sources: Option<&Sources>, style: Sty
     let mut out = format!("{}:{names}\n", style.paint(Role::Skipped, kind.heading()));
 
     let causes = || losses.iter().filter_map(|loss| loss.cause.as_ref());
-    let repairable = || causes().filter(|cause| cause.actions().next().is_some());
+    let repairable = || causes().filter(|cause| !cause.actions.is_empty());
     let Some(first) = repairable().chain(causes()).next() else { return out };
     out += &format!("  {}: {}\n", first.code, escape(&first.message));
 
@@ -74,7 +74,7 @@ fn entry(kind: LossKind, losses: &[&Loss], sources: Option<&Sources>, style: Sty
         let Position { line, column } = source.position(label.span.start);
         out += &format!("  at {}:{line}:{column}\n", escape(source.name()));
     }
-    if let Some(advice) = first.advice() {
+    if let Some(advice) = &first.help {
         let end = if repairs.is_empty() { "" } else { "; in an overlay:" };
         out += &format!("  help: {}{end}\n", escape(advice));
     }

@@ -59,7 +59,7 @@ pub fn text_of(diagnostic: &Diagnostic, sources: &Sources, style: Style) -> Stri
     for note in &diagnostic.notes {
         remark(frame, "note", note, &mut out);
     }
-    if let Some(help) = &diagnostic.help {
+    if let Some(help) = &diagnostic.full_help() {
         remark(frame, "help", help, &mut out);
     }
     out

@@ -58,7 +58,7 @@ pub(crate) fn diagnostics(diagnostics: &Diagnostics, sources: &Sources) -> Strin
             let position = sources.get(label.span.source).position(label.span.start);
             let _ = writeln!(out, "  {}:{} {}", position.line, position.column, label.text);
         }
-        if let Some(help) = &diagnostic.help {
+        if let Some(help) = &diagnostic.full_help() {
             let _ = writeln!(out, "  help: {help}");
         }
     }

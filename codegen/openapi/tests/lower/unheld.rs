@@ -281,7 +281,7 @@ fn a_direction_without_effect_is_an_error_for_servers_if_it_would_change_a_type(
         assert!(diagnostics.iter().all(|one| one.error_for == Some(ErrorFor::Servers)));
         if keyword == "readOnly" {
             // Marking the whole property could delete an input.
-            assert!(diagnostics.iter().all(|one| one.actions().next().is_none()));
+            assert!(diagnostics.iter().all(|one| one.actions.is_empty()));
         } else {
             remedied(&document, &diagnostics);
         }

@@ -46,7 +46,7 @@ fn printed(diagnostics: &Diagnostics, sources: &Sources) -> String {
         for note in &diagnostic.notes {
             writeln!(out, "  note: {note}").expect("a string takes everything");
         }
-        if let Some(help) = &diagnostic.help {
+        if let Some(help) = &diagnostic.full_help() {
             writeln!(out, "  help: {help}").expect("a string takes everything");
         }
     }

@@ -115,7 +115,7 @@ pub use read::Language;
 pub use settings::UsageError;
 pub use settings::custom_types::RustType;
 pub use settings::prost::Prost;
-pub use versions::diff::{Compared, Diff, Verdict};
+pub use versions::diff::{Compared, Diff, Unedited, Verdict};
 pub use versions::directory::published_versions;
 pub use versions::publish::{Publication, publish};
 pub use versions::version_step::{Fit, VersionStep};

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use counterpart_check::evolution::Versioned as _;
 use counterpart_check::evolution::judge::PRESENCE_RULES;
 use counterpart_check::verdict::{NotCompared, Position, Report, Side};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, Sources, Span, codes};
 use counterpart_model::{Contract, Operation};
 use counterpart_openapi::Selection;
 
@@ -32,6 +32,16 @@ pub struct Diff {
     /// Overlay actions that match nothing in either version, or that may miss some of their
     /// targets. The new version's references to refused files are here too, as they have no effect.
     pub unused_actions: Diagnostics,
+}
+
+/// What to do with two versions that read the same bytes.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unedited {
+    /// Compare them, since their options differ or the report's scopes are needed.
+    Compare,
+    /// Return an empty report.
+    Skip,
 }
 
 /// The changes between two versions, and the version bump they require.
@@ -98,13 +108,18 @@ impl Build {
     /// an option doesn't apply to the language. Errors in a contract are returned as diagnostics
     /// instead.
     pub fn diff(&self, old: &Self) -> Result<Diff, UsageError> {
-        self.diff_with_ids(old, &[])
+        self.diff_with_ids(old, &[], Unedited::Compare)
     }
 
     /// Like [`diff`](Self::diff), for a caller that looks up these stored IDs. One that only an
     /// earlier release printed is matched with its changes too.
     #[doc(hidden)]
-    pub fn diff_with_ids(&self, old: &Self, ids: &[&str]) -> Result<Diff, UsageError> {
+    pub fn diff_with_ids(
+        &self,
+        old: &Self,
+        ids: &[&str],
+        unedited: Unedited,
+    ) -> Result<Diff, UsageError> {
         let old_language = old.language()?;
         let language = self.language()?;
         if old_language != language {
@@ -121,14 +136,21 @@ impl Build {
         let settings =
             selected.clone().map(|one| Settings { selection: Selection::default(), ..one });
 
-        let mut pair = Pair::read(&settings, language, FormerRules::default());
-        let mut report = pair.judge();
-        if let Some(report) = &mut report {
-            adopt_former_ids(report, ids, &pair, &settings);
-            if selected.iter().any(|one| !one.selection.is_empty()) {
-                retain_selected(report, &pair, &selected);
-            }
-        }
+        let mut pair = Pair::read(&selected, language, FormerRules::default());
+        let report = if unedited == Unedited::Skip && pair.is_unedited() {
+            Some(Report::default())
+        } else {
+            let has_selection = selected.iter().any(|one| !one.selection.is_empty());
+            let whole = || Pair::read(&settings, language, FormerRules::default());
+            let narrow = has_selection.then(|| std::mem::replace(&mut pair, whole()));
+            pair.judge().map(|mut report| {
+                adopt_former_ids(&mut report, ids, &pair, &settings);
+                if let Some(narrow) = &narrow {
+                    retain_selected(&mut report, &pair, narrow, &selected);
+                }
+                report
+            })
+        };
 
         let sources = std::mem::take(&mut pair.old.sources);
         let unused_actions = unused_actions(&pair.old, &pair.new, &sources);
@@ -172,6 +194,24 @@ impl Pair {
         old.excuse_newer_errors();
         let new = old.read_another(new, Subject::Compared(rules));
         Self { old, new }
+    }
+
+    /// Returns true if both versions have read the same bytes, without a fault.
+    fn is_unedited(&self) -> bool {
+        let Self { old, new } = self;
+        let all = old.sources.all();
+        let (old_texts, new_texts) = all.split_at(all.len() / 2);
+        let bytes = |reading: &Reading| -> Option<Vec<Vec<u8>>> {
+            reading.documents.iter().map(|file| std::fs::read(file).ok()).collect()
+        };
+        let models = old.valid_model().zip(new.valid_model());
+
+        models.is_some_and(|(old, new)| old.version().text == new.version().text)
+            && !old.diagnostics.iter().chain(&new.diagnostics).any(is_fault)
+            // Overlays are only among the sources, and a proto's name is only in the copy.
+            && old_texts.iter().map(Source::text).eq(new_texts.iter().map(Source::text))
+            && old.facts.copy == new.facts.copy
+            && bytes(old).is_some_and(|old| Some(old) == bytes(new))
     }
 
     /// Returns `None` if either version has errors.
@@ -226,9 +266,8 @@ fn adopt_former_ids(report: &mut Report, ids: &[&str], pair: &Pair, settings: &[
     }
 }
 
-/// Narrows the report about `whole` to the operations that each version's `settings` select.
-fn retain_selected(report: &mut Report, whole: &Pair, settings: &[Settings; 2]) {
-    let selected = Pair::read(settings, whole.new.language, FormerRules::default());
+/// Narrows the report about `whole` to the operations that each version's `settings` have selected.
+fn retain_selected(report: &mut Report, whole: &Pair, selected: &Pair, settings: &[Settings; 2]) {
     let Some(mut own) = selected.judge() else { return };
 
     let is_served = settings.iter().all(|one| one.serves_selection);

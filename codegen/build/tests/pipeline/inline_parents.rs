@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Unedited};
 
 fn pets(max_length: u32) -> Build {
     let text = "openapi: 3.1.0
@@ -37,7 +37,8 @@ components:
 fn a_stored_id_of_an_inline_parent_matches_that_edit_in_each_child() {
     // 0.1.12 printed this for the request body's `name`.
     let id = "request-max-length-decreased:c4d980d6d876";
-    let report = pets(5).diff_with_ids(&pets(10), &[id]).unwrap().verdict.unwrap().report;
+    let report =
+        pets(5).diff_with_ids(&pets(10), &[id], Unedited::Compare).unwrap().verdict.unwrap().report;
 
     let matches = |property| {
         let change = report.changes.iter().find(|change| change.sentence.contains(property));

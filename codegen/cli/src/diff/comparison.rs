@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use counterpart_build::verdict::{Breaks, Report};
-use counterpart_build::{Language, Verdict};
+use counterpart_build::{Language, Unedited, Verdict};
 use counterpart_diagnostic::{Diagnostics, Label, codes, render};
 
 use super::accepted::Accepted;
@@ -30,11 +30,15 @@ pub(super) enum Obstacle {
 }
 
 impl Comparison {
-    pub(super) fn new(versions: Versions, accepted: Option<&Accepted>) -> Result<Self, String> {
+    pub(super) fn new(
+        versions: Versions,
+        accepted: Option<&Accepted>,
+        unedited: Unedited,
+    ) -> Result<Self, String> {
         source::print_note(&[&versions.old, &versions.new]);
         let entries = accepted.iter().flat_map(|file| &file.entries);
         let ids: Vec<&str> = entries.map(|entry| entry.id.as_str()).collect();
-        let diff = versions.compare(&ids).map_err(|error| versions.shown(&error))?;
+        let diff = versions.compare(&ids, unedited).map_err(|error| versions.shown(&error))?;
         Ok(Self { versions, diff })
     }
 

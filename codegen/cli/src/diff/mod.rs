@@ -21,6 +21,7 @@ pub(crate) mod workspace;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use counterpart_build::Unedited;
 use counterpart_build::config::Inputs;
 use counterpart_build::verdict::Breaks;
 
@@ -180,7 +181,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     }
 
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
-    let comparison = Comparison::new(versions(arguments)?, accepted.as_ref())?;
+    let comparison = Comparison::new(versions(arguments)?, accepted.as_ref(), Unedited::Compare)?;
     comparison.print_diagnostics(arguments.format);
     let mut findings = comparison.findings().map_err(|obstacle| obstacle.message())?;
     comparison.judge(&mut findings, arguments, accepted.as_ref());

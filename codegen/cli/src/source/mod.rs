@@ -332,7 +332,7 @@ impl Source {
     }
 
     /// The options with which the contract is read.
-    fn options(&self) -> Option<&Config> {
+    pub(crate) fn options(&self) -> Option<&Config> {
         self.owner.as_ref().map(|owner| &owner.options)
     }
 

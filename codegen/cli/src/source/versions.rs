@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{Contract, Owner, Purpose};
-use counterpart_build::{Build, Diff, Include};
+use counterpart_build::{Build, Diff, Include, Unedited};
 
 use super::overlay_rules::{Decision, Role, Situation, decide};
 use super::owners::Owners;
@@ -42,7 +42,7 @@ impl Versions {
     }
 
     /// `ids` are those in the accept file.
-    pub(crate) fn compare(&self, ids: &[&str]) -> Result<Diff, String> {
+    pub(crate) fn compare(&self, ids: &[&str], unedited: Unedited) -> Result<Diff, String> {
         let mut new = build_to_compare(&self.new, &self.old)?;
         let mut old = build_to_compare(&self.old, &self.new)?;
         // A named document is compared as a whole, whichever crates use it.
@@ -51,7 +51,7 @@ impl Versions {
             old = self.old.options().unwrap_or(options).select(old);
             new = options.select(new);
         }
-        Ok(new.diff_with_ids(&old, ids)?)
+        Ok(new.diff_with_ids(&old, ids, unedited)?)
     }
 
     /// Like [`Source::shown`], for both versions.

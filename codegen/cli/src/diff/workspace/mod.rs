@@ -9,7 +9,8 @@ mod report;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use counterpart_build::config::Owner;
+use counterpart_build::Unedited;
+use counterpart_build::config::{Config, Owner};
 use counterpart_diagnostic::render::escape;
 
 use self::pairs::{Crate, Pairs};
@@ -149,7 +150,8 @@ impl Run<'_> {
         let old =
             old.owner.clone().unwrap_or_else(|_| Owner::new(&old.folder, new.options.clone()));
         let versions = self.revision.generated_documents(&old, new).map_err(Obstacle::New)?;
-        let comparison = versions.and_then(|both| Comparison::new(both, accepted).ok());
+        let comparison =
+            versions.and_then(|both| Comparison::new(both, accepted, Unedited::Compare).ok());
         comparison.filter(|comparison| comparison.verdict().is_ok()).ok_or(obstacle)
     }
 
@@ -170,7 +172,14 @@ impl Run<'_> {
         }
 
         let new = Source::of_crate(new).map_err(Obstacle::New)?;
-        let comparison = Comparison::new(Versions { old, new }, accepted).map_err(Obstacle::Old)?;
+        let has_same_options =
+            old.options().map(Config::to_text) == new.options().map(Config::to_text);
+        // Only a comparison shows whether a new exemption's conditions match anything.
+        let mut exemptions = accepted.iter().flat_map(|file| &file.exemptions);
+        let can_skip = has_same_options && exemptions.all(|exemption| exemption.is_inherited);
+        let unedited = if can_skip { Unedited::Skip } else { Unedited::Compare };
+        let comparison =
+            Comparison::new(Versions { old, new }, accepted, unedited).map_err(Obstacle::Old)?;
         if let Some(gap) = comparison.gap() {
             return Err(Obstacle::Unavailable(gap));
         }
@@ -218,7 +227,8 @@ impl Run<'_> {
 /// Fails if a crate's contract can't even be compared with itself.
 fn check_readable(subject: &Crate, format: Format) -> Result<(), Obstacle> {
     let read = || Source::of_crate(subject.owner.as_ref()?);
-    let compare = || Comparison::new(Versions { old: read()?, new: read()? }, None);
+    let compare =
+        || Comparison::new(Versions { old: read()?, new: read()? }, None, Unedited::Compare);
     let comparison = compare().map_err(Obstacle::New)?;
     comparison.print_new_diagnostics(format);
     comparison.verdict().map(drop)

@@ -63,6 +63,44 @@ fn only_a_crate_with_an_accept_file_fails() {
 }
 
 #[test]
+fn an_edit_is_found_wherever_it_is() {
+    let overlay = |length: u32| {
+        let action =
+            format!("{{ target: '$..[?@.maxLength]', update: {{ maxLength: {length} }} }}");
+        format!("{{ overlay: 1.0.0, info: {{ title: A, version: '1' }}, actions: [{action}] }}")
+    };
+    let proto = |name: &str| {
+        format!(
+            "syntax = 'proto3'; message {name} {{}} service {name}s {{ rpc Get({name}) returns ({name}); }}"
+        )
+    };
+    let root = repository(&[
+        ("Cargo.toml", "[workspace]"),
+        ("api/counterpart.toml", "document = 'pets.yaml'\noverlay = 'short.yaml'"),
+        ("api/pets.yaml", &pets("1.0.0", 9)),
+        ("api/short.yaml", &overlay(8)),
+        ("api/shorter.yaml", &overlay(3)),
+        ("api/accepted-changes.txt", ""),
+        ("rpc/counterpart.toml", "document = 'protos'"),
+        ("rpc/protos/cat.proto", &proto("Cat")),
+        ("rpc/protos/dog.proto", &proto("Dog")),
+        ("rpc/accepted-changes.txt", ""),
+    ]);
+    assert_eq!(statuses(&root, 0), "api compared, rpc compared");
+
+    for (file, text) in [
+        ("api/short.yaml", overlay(3).as_str()),
+        ("api/counterpart.toml", "document = 'pets.yaml'\noverlay = 'shorter.yaml'"),
+    ] {
+        write(&root, &[(file, text)]);
+        assert_eq!(statuses(&root, 1), "api compared fails, rpc compared", "{file}");
+        git(&root, "checkout --quiet -- .");
+    }
+    fs::remove_file(root.join("rpc/protos/dog.proto")).unwrap();
+    assert_eq!(statuses(&root, 1), "api compared, rpc compared fails");
+}
+
+#[test]
 fn a_moved_crate_is_compared_with_the_removed_one_of_its_name() {
     let root = workspace();
     git(&root, "mv api server");

@@ -209,8 +209,10 @@ pub(crate) fn workspace_of_member(folder: &Path) -> Option<PathBuf> {
             Pattern::new(&normalized(&escaped.join(member)).to_string_lossy())
                 .is_ok_and(|pattern| pattern.matches_path_with(&folder, options))
         };
-        listed("members").any(is_match)
-            && !listed("exclude").any(|path| folder.starts_with(normalized(&root.join(path))))
+        // For Cargo, a member that's spelled out overrides `exclude`, and a pattern doesn't.
+        let is_below =
+            |key| listed(key).any(|path| folder.starts_with(normalized(&root.join(path))));
+        listed("members").any(is_match) && (is_below("members") || !is_below("exclude"))
     });
     root.map(Path::to_owned)
 }

@@ -67,7 +67,10 @@ pub(super) fn check_options(settings: &Settings, language: Language) -> Result<(
 
 /// Makes the manifest that of an SDK. The user's keys of `[package]` replace these afterwards.
 pub(crate) fn set_defaults(settings: &Settings, contract: &Contract, manifest: &mut ManifestText) {
-    let title = contract.title.split_whitespace().join(" ");
+    // Cargo refuses a manifest with a mark that changes the direction of text.
+    let is_mark =
+        |character| matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let title = contract.title.replace(is_mark, "").split_whitespace().join(" ");
     manifest.set("package", "description", format!("Rust client for {title}"));
     let inherits = matches!(
         &settings.layout,

@@ -2,6 +2,7 @@
 
 use counterpart_build::config::Side;
 use counterpart_build::{Generation, Language};
+use counterpart_model::{Contract, Server};
 use itertools::Itertools;
 
 use crate::project::library_name;
@@ -24,6 +25,8 @@ pub(super) const THIRD_PARTIES: [&str; 12] = [
     "tracing",
     "tracing-subscriber",
 ];
+
+const PLAIN_HTTP: &str = "plain-http";
 
 /// A crate from the registry.
 pub(super) struct Dependency {
@@ -75,9 +78,12 @@ impl Needs {
         let has_server = !is_types && has_file("/server.rs");
         let has_rest = generation.grpc_contract().is_some_and(serves_rest);
 
+        // A TLS library takes half of the first build, and a server's own tests don't need it.
+        let is_plain = has_server && !generation.product().contract.iter().any(needs_https);
+        let transport = if is_plain { PLAIN_HTTP } else { "reqwest" };
         let wanted: &[(&str, bool)] = match generation.language() {
             Language::OpenApi => {
-                &[("reqwest", has_client && !target.config.sdk), ("serve", has_server)]
+                &[(transport, has_client && !target.config.sdk), ("serve", has_server)]
             }
             // The server of another party needs TLS.
             Language::Proto => &[("tls", has_client && !has_server), ("rest", has_rest)],
@@ -130,6 +136,21 @@ impl Needs {
 
         let width = steps.iter().map(|(step, _)| step.len()).max().unwrap_or_default();
         let mut lines = steps.iter().map(|(step, purpose)| format!("  {step:width$}    {purpose}"));
-        lines.join("\n")
+        let mut text = lines.join("\n");
+        if self.features.contains(&PLAIN_HTTP) {
+            text += "\nto call an `https` URL or use a proxy, replace the `plain-http` feature with \
+                     `reqwest` in `Cargo.toml`";
+        }
+        text
     }
+}
+
+/// Returns true if a document has an `https` URL to call, or webhooks, whose URLs usually do.
+fn needs_https(contract: &Contract) -> bool {
+    let servers = contract.operations.iter().flat_map(|operation| &operation.servers);
+    let servers = servers.chain(&contract.servers).map(Server::default_url);
+    let flows = contract.schemes.iter().map(|scheme| &scheme.flows);
+    let logins = flows.flat_map(|flows| [&flows.token_url, &flows.refresh_url]).flatten().cloned();
+    !contract.webhooks.operations.is_empty()
+        || servers.chain(logins).any(|url| url.to_lowercase().starts_with("https:"))
 }

@@ -8,7 +8,7 @@ use counterpart_build::config::package_name;
 use counterpart_build::write::{self, File};
 
 use super::image::IGNORE_FILE;
-use crate::project::{self, exists, is_member_of_workspace, library_name};
+use crate::project::{self, exists, library_name, read_manifest, workspace_of_member};
 
 /// Cargo would take these for parts of the new package.
 const PARTS_OF_A_PACKAGE: &[&str] =
@@ -17,6 +17,10 @@ const PARTS_OF_A_PACKAGE: &[&str] =
 /// Files that a new repository often has already, and that the project does not need.
 const KEPT: &[&str] =
     &["README.md", ".gitignore", "Containerfile", "Dockerfile", ".dockerignore", IGNORE_FILE];
+
+/// The table without which Cargo warns about a member of a workspace that has lints. It's empty,
+/// since the templates may not pass them.
+const LINTS: &str = "\n[lints]\n# Add `workspace = true` to use the workspace's lints.\n";
 
 /// A file or folder that cargo would take for a part of a new package in this folder.
 pub(crate) fn part_of_package(folder: &Path) -> Option<PathBuf> {
@@ -76,9 +80,14 @@ pub(crate) fn write_project(folder: &Path, files: Vec<File>) -> io::Result<()> {
 /// workspace around it.
 pub(crate) fn fitted(folder: &Path, mut files: Vec<File>) -> Vec<File> {
     files.retain(|file| !(KEPT.contains(&file.path.as_str()) && exists(&folder.join(&file.path))));
-    if is_member_of_workspace(folder) {
-        let manifests = files.iter_mut().filter(|file| file.path == "Cargo.toml");
-        manifests.for_each(|manifest| manifest.text = without_root_tables(&manifest.text));
+    if let Some(root) = workspace_of_member(folder)
+        && let Some(manifest) = files.iter_mut().find(|file| file.path == "Cargo.toml")
+    {
+        manifest.text = without_root_tables(&manifest.text);
+        let root = read_manifest(&root).unwrap_or_default();
+        if root.get("workspace").is_some_and(|workspace| workspace.get("lints").is_some()) {
+            manifest.text += LINTS;
+        }
     }
     files
 }

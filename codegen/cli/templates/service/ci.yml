@@ -27,7 +27,8 @@ jobs:
             ~/.cargo/registry
             ${{ steps.rust.outputs.workspace }}/target
       - run: cargo fmt --check
-      - run: cargo clippy --workspace --all-targets -- --deny warnings
+      # Skips the generated crate, since you couldn't fix what a new lint finds there.
+      - run: cargo clippy --workspace --exclude my-service-api --all-targets --no-deps -- --deny warnings
       - run: cargo test --workspace
       # With these files cached, `cargo install` only recompiles when a workflow changes.
       - uses: actions/cache@v6

@@ -13,7 +13,7 @@ use crate::command::{DOCUMENT, folder, text};
 use crate::workspace::run;
 
 const PACKAGE: &str = "[package]\nname = \"shop\"\nedition = \"2024\"\n";
-const API: &str = "api = { path = \"api\", features = [\"reqwest\", \"serve\"] }\n";
+const API: &str = "api = { path = \"api\", features = [\"plain-http\", \"serve\"] }\n";
 const TOKIO: &str =
     "tokio = { version = \"1\", features = [\"macros\", \"net\", \"rt-multi-thread\"] }\n";
 const STOCK: &str =
@@ -64,6 +64,53 @@ pub(crate) fn files(folder: &Path) -> BTreeMap<PathBuf, String> {
         (path.strip_prefix(folder).unwrap().to_owned(), String::from_utf8(bytes).unwrap())
     });
     relative.collect()
+}
+
+#[test]
+fn a_server_only_gets_a_tls_library_if_its_document_needs_one() {
+    let login = "  securitySchemes:
+    login: { type: oauth2, flows: { clientCredentials: { tokenUrl: 'https://id.example', scopes: {} } } }";
+    let webhook = "webhooks: { born: { post: { responses: { '204': { description: A. } } } } }";
+    for (addition, transport) in [
+        ("servers: [{ url: 'http://localhost' }]", "plain-http"),
+        (
+            "servers: [{ url: '{scheme}://pets.example', variables: { scheme: { default: https } } }]",
+            "reqwest",
+        ),
+        (login, "reqwest"),
+        (webhook, "reqwest"),
+    ] {
+        let root = package("init-transport");
+        write_if_changed(&root.join("openapi.yaml"), &format!("{DOCUMENT}{addition}\n"));
+        let printed = run(&root, "init openapi.yaml", 0);
+        assert!(read(&root, "Cargo.toml").contains(&format!("[\"{transport}\"")), "{addition}");
+        assert_eq!(printed.contains("to call an `https` URL"), transport == "plain-http");
+    }
+}
+
+#[test]
+fn a_listed_member_below_an_excluded_directory_joins_the_workspace() {
+    let root = empty("init-excluded");
+    let manifest = "[workspace]\nresolver = '3'\nmembers = ['services/shop']\nexclude = ['services']\n\
+                    [workspace.lints.rust]\nunsafe_code = 'forbid'\n";
+    write_if_changed(&root.join("Cargo.toml"), manifest);
+    let service = root.join("services/shop");
+    write_if_changed(&service.join("openapi.yaml"), DOCUMENT);
+    run(&service, "init openapi.yaml", 0);
+
+    let manifest: toml::Table = read(&service, "Cargo.toml").parse().unwrap();
+    assert!(manifest.contains_key("lints") && !manifest.contains_key("workspace"), "{manifest}");
+}
+
+#[test]
+fn a_manifest_gets_no_direction_mark_from_a_title() {
+    let root = empty("init-direction");
+    write_if_changed(
+        &root.join("openapi.yaml"),
+        &DOCUMENT.replace("Pets,", "\u{202b}Pets\u{202c},"),
+    );
+    run(&root, "generate openapi.yaml --sdk --output pets", 0);
+    assert!(read(&root, "pets/Cargo.toml").contains("\"Rust client for Pets\""));
 }
 
 #[test]

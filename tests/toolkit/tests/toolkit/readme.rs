@@ -37,7 +37,7 @@ fn generate_and_a_build_script_give_the_same_api() {
 
     let program = block("rust src/main.rs");
     reader.run("counterpart generate openapi.yaml --output guestbook");
-    run("guestbook = { path = 'guestbook', features = ['reqwest', 'serve'] }", program);
+    run("guestbook = { path = 'guestbook', features = ['plain-http', 'serve'] }", program);
 
     // Compiling the generator for a real build script takes minutes.
     let compiled = env!("CARGO_BIN_EXE_build-script-with-inputs");

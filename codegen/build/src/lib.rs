@@ -64,7 +64,7 @@
 // 1. `read/` loads the files and lowers them to a model, with one file per language. Then
 //    `versions/history.rs` reads the published versions in the same way, keeps their Rust names,
 //    and compares them with it.
-// 2. `generate/` lints the model, calls its emitter, and completes `Cargo.toml`. `product.rs` hands
+// 2. `generate/` runs `lint/` on the model, calls its emitter, and completes `Cargo.toml`. `product.rs` hands
 //    the result to the caller.
 // 3. `write/` puts the files on disk. `build_script.rs` calls it for modules in `OUT_DIR`, and
 //    `workspace.rs` or the CLI for crates. For crates only, `runtime_pin/` checks the runtime
@@ -83,6 +83,8 @@ pub mod coverage;
 mod document;
 mod drift;
 mod generate;
+#[doc(hidden)]
+pub mod lint;
 mod product;
 mod project;
 mod read;
@@ -95,9 +97,9 @@ mod workspace;
 pub mod write;
 
 pub use build::Build;
-pub use counterpart_check::verdict;
 pub use counterpart_crd::KubernetesVersion;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
+pub use counterpart_diff::verdict;
 pub use counterpart_emit::{Enums, Layout, Membership, Package, Runtime, Sides};
 pub use counterpart_openapi::{PageRule, PageSuggestion};
 #[cfg(feature = "progenitor")]

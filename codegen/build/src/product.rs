@@ -4,9 +4,9 @@
 use std::io;
 use std::path::PathBuf;
 
-use counterpart_check::evolution::Versioned as _;
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, codes};
+use counterpart_diff::evolution::Versioned as _;
 use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Runtime};
@@ -175,7 +175,7 @@ impl Generation {
     /// [`notes`](Self::notes).
     #[doc(hidden)]
     pub fn unused_codes(&self) -> Option<String> {
-        counterpart_check::discriminator::suggestion(self.product.contract.as_ref()?)
+        crate::lint::discriminator::suggestion(self.product.contract.as_ref()?)
     }
 
     /// Returns the current version, or `None` if the contract couldn't be read.

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_check::evolution::outline::{Outline, Step, changes};
-use counterpart_check::evolution::{Change, Versioned};
+use counterpart_diff::evolution::outline::{Outline, Step, changes};
+use counterpart_diff::evolution::{Change, Versioned};
 use counterpart_model::{Literal, Version};
 
 use crate::Model;

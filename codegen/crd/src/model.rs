@@ -23,7 +23,7 @@ pub struct Settings {
     pub version: Option<String>,
 }
 
-/// The kinds of a contract. It implements [`Versioned`](counterpart_check::evolution::Versioned).
+/// The kinds of a contract. It implements [`Versioned`](counterpart_diff::evolution::Versioned).
 #[derive(Debug)]
 pub struct Model {
     pub(crate) name: String,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_check::evolution::{Versioned, evolution};
+use counterpart_diff::evolution::{Versioned, evolution};
 use counterpart_model::{OwnType, Version};
 
 use crate::extern_types::SharedTypes;

@@ -50,7 +50,7 @@ pub use lower::names::Naming;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
-pub use lower::{Lowered, Options, Selection, lower};
+pub use lower::{FormerRules, Interpretation, Lowered, Options, Purpose, Selection, lower};
 pub use remainder::{add_written_values, remainder};
 
 #[doc(hidden)]

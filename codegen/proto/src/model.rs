@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use counterpart_check::evolution::{Change, Versioned};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, codes};
+use counterpart_diff::evolution::{Change, Versioned};
 use counterpart_model::Version;
 use counterpart_model::rpc::Contract;
 

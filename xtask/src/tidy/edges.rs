@@ -131,12 +131,12 @@ fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
         "runtime-core" => (&[], "the shared rules know nothing else of ours"),
         "cel" => (&["runtime-core"], "rules in CEL know neither the generator nor gRPC"),
         "values" => (
-            &["check", "model", "runtime-core"],
+            &["diff", "model", "runtime-core"],
             "values know neither documents, HTTP nor the runtime",
         ),
         "crd" => (
             &[
-                "check",
+                "diff",
                 "diagnostic",
                 "document",
                 "emit",
@@ -162,10 +162,10 @@ fn between_layers(
 ) -> Option<&'static str> {
     let is_reader = |part| matches!(part, Part::Generator("document" | "openapi" | "proto"));
     match (from, to) {
-        (Part::Generator("emit" | "check"), _) if is_reader(to) => {
+        (Part::Generator("emit" | "diff"), _) if is_reader(to) => {
             Some("later stages see the model, not documents")
         }
-        (Part::Generator("document" | "openapi" | "proto" | "check"), Part::Generator("emit")) => {
+        (Part::Generator("document" | "openapi" | "proto" | "diff"), Part::Generator("emit")) => {
             Some("earlier stages do not generate code")
         }
         (Part::Generator("diagnostic"), Part::Generator(_)) => {
@@ -247,7 +247,7 @@ mod tests {
             ("codegen/emit", "codegen/openapi"),
             ("codegen/emit", "codegen/document"),
             ("codegen/openapi", "codegen/emit"),
-            ("codegen/check", "codegen/emit"),
+            ("codegen/diff", "codegen/emit"),
             ("codegen/document", "codegen/model"),
             ("codegen/runtime", "codegen/model"),
             ("codegen/build", "codegen/runtime"),
@@ -302,7 +302,7 @@ mod tests {
             ("codegen/openapi", "codegen/document"),
             ("codegen/openapi", "codegen/runtime-core"),
             ("codegen/build", "codegen/emit"),
-            ("codegen/values", "codegen/check"),
+            ("codegen/values", "codegen/diff"),
             ("clients/plugin/launcher", "generated/plugin-checkpoints"),
             ("clients/provisioner", "clients/shared"),
             ("clients/shared", "server/shared/database"),

@@ -11,12 +11,13 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
+use counterpart_openapi::FormerRules;
 use counterpart_proto::openapi::{self as rest, Forms, MARKER};
 
 use crate::build::Build;
 use crate::config::{Config, Purpose};
 use crate::read::openapi::{self, Document};
-use crate::read::{FormerRules, Language, Model, Reading, Subject, read};
+use crate::read::{Language, Model, Reading, Subject, read};
 use crate::settings::{Settings, applicability};
 
 /// The name that diagnostics give to the document of protos, which is in no file.

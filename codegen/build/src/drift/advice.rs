@@ -3,10 +3,10 @@
 //! The tables name the rules of `counterpart diff --rules`, and the additional rules below. A rule
 //! that no table knows may still compile.
 
-use counterpart_check::verdict::{Breaks, Change, Rule};
+use counterpart_diff::verdict::{Breaks, Change, Rule};
 use counterpart_emit::Sides::{self, Both, Client, Server};
 
-counterpart_check::rules! {
+counterpart_diff::rules! {
     ARGUMENTS_CHANGED = "arguments-changed", Breaks::CALLERS, "A function takes other positional arguments, but as many as before.";
     STATUS_MISSING = "status-missing", Breaks::IMPLEMENTATIONS, "An operation now needs a response that it doesn't declare.";
     ERROR_PROPERTY_ADDED = "error-property-added", Breaks::IMPLEMENTATIONS, "A required property was added to an error body.";

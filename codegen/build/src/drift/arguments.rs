@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_check::verdict::Change;
+use counterpart_diff::verdict::Change;
 use counterpart_emit::signatures;
 use counterpart_model::Contract;
 

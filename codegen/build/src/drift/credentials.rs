@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::{Change, Rule};
+use counterpart_diff::verdict::{Change, Rule};
 use counterpart_model::{Contract, Operation, SchemeKind};
 
 use super::advice::{ALTERNATIVE_REMOVED, NOW_PUBLIC, SCOPE_REPLACED, SCOPE_REQUIRED};

@@ -5,8 +5,8 @@
 
 use std::collections::HashSet;
 
-use counterpart_check::verdict::Change;
 use counterpart_diagnostic::Span;
+use counterpart_diff::verdict::Change;
 use counterpart_model::{Contract, Definition};
 
 use super::Crate;

@@ -22,8 +22,8 @@ mod validation;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use counterpart_check::verdict::Change;
 use counterpart_diagnostic::render::escape;
+use counterpart_diff::verdict::Change;
 use counterpart_emit::{File, Options, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};

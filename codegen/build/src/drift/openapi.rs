@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use counterpart_check::lint::missing_statuses;
-use counterpart_check::verdict::{Change, NotCompared, Report, Side};
 use counterpart_diagnostic::{Diagnostics, LossKind, Span};
+use counterpart_diff::verdict::{Change, NotCompared, Report, Side};
 use counterpart_emit::Sides;
 use counterpart_model::{Content, Contract, MemberSource, Operation, Type};
 
 use super::advice::{ERROR_PROPERTY_ADDED, NOT_COMPARED, SECRECY_CHANGED, STATUS_MISSING};
 use super::{Crate, Damaged, arguments, credentials, foreign_types, reassigned, respelled};
+use crate::lint::missing_statuses;
 use crate::read::openapi::Document;
 use crate::read::{Language, Model, Reading, Subject, read};
 use crate::settings::Settings;

@@ -7,8 +7,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::{Change, Rule};
 use counterpart_diagnostic::Sources;
+use counterpart_diff::verdict::{Change, Rule};
 use counterpart_openapi::identifiers::snake;
 use counterpart_proto::Model;
 

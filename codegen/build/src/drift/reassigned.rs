@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use counterpart_check::verdict::Change;
+use counterpart_diff::verdict::Change;
 use counterpart_model::{Contract, Shape, UnionRule};
 
 use super::advice::{NAME_REASSIGNED, VARIANTS_REORDERED};

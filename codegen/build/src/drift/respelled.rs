@@ -5,7 +5,7 @@
 
 use std::collections::HashMap;
 
-use counterpart_check::verdict::Change;
+use counterpart_diff::verdict::Change;
 
 use super::advice::RESPELLED;
 

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::Change;
+use counterpart_diff::verdict::Change;
 use counterpart_model::rpc::{Contract, Field, FieldKind, Message, TypeName};
 
 use super::advice::VALIDATION_CHANGED;

@@ -1,11 +1,11 @@
 //! Lints an OpenAPI document's model, and emits its code.
 
-use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::{File, Options, Sides};
 use counterpart_model::Contract;
 
 use super::{Output, extern_schemas};
+use crate::lint::{self, discriminator};
 use crate::read::{Model, Reading};
 use crate::settings::{Settings, UsageError};
 use crate::versions::directory::ignored_snapshots;

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use counterpart_check::evolution::Versioned as _;
 use counterpart_crd::{Model, definitions_at, definitions_in, holds_definitions};
 use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diff::evolution::Versioned as _;
 use counterpart_proto::Role;
 
 use super::{Reading, Subject, UNVERSIONED};

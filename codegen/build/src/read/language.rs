@@ -3,8 +3,8 @@
 use std::fmt;
 use std::path::Path;
 
-use counterpart_check::evolution::judge;
-use counterpart_check::verdict::Rule;
+use counterpart_diff::evolution::judge;
+use counterpart_diff::verdict::Rule;
 
 use super::crd;
 use crate::settings::{Settings, UsageError};

@@ -1,12 +1,11 @@
 //! The first step of every command: reads one version of a contract into its language's model.
 //!
 //! `language.rs` detects the language, and `openapi.rs`, `proto.rs` and `crd.rs` each read one.
-//! `dialect.rs` finds the OpenAPI version of a file that only has schemas. `former_rules.rs` has
-//! the 0.1 rules that `diff` falls back on. `strictness.rs` decides which warnings are errors.
+//! `dialect.rs` finds the OpenAPI version of a file that only has schemas.
+//! `strictness.rs` decides which warnings are errors.
 
 mod crd;
 pub(crate) mod dialect;
-mod former_rules;
 mod language;
 pub(crate) mod openapi;
 mod proto;
@@ -15,16 +14,15 @@ mod strictness;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use counterpart_check::evolution::{Change, Versioned};
-use counterpart_check::verdict::Report;
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span};
+use counterpart_diff::evolution::{Change, Versioned};
+use counterpart_diff::verdict::Report;
 use counterpart_document::load::{Public, Unvouched};
 use counterpart_model::{Contract, Version, rpc};
-use counterpart_openapi::{PageReport, ServerGaps};
+use counterpart_openapi::{FormerRules, PageReport, ServerGaps};
 
 use self::dialect::Dialect;
-pub(crate) use self::former_rules::FormerRules;
 pub use self::language::Language;
 use crate::product::{ContractFile, Stage};
 use crate::settings::Settings;

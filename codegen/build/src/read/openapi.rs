@@ -3,20 +3,21 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_check::evolution::judge;
-use counterpart_check::lint;
-use counterpart_check::verdict::Report;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, Severity, SourceId, codes};
+use counterpart_diff::evolution::judge;
+use counterpart_diff::verdict::Report;
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{Layout, Sides};
 use counterpart_model::{Contract, Method, Remainder};
 use counterpart_openapi::{
-    Lowered, Naming, Options, ServerGaps, declared_operations, expand, expand_for_progenitor,
+    FormerRules, Interpretation, Lowered, Naming, Options, Purpose, ServerGaps,
+    declared_operations, expand, expand_for_progenitor,
 };
 
 use super::dialect::{self, Dialect};
-use super::{FormerRules, Reading, Subject, strictness};
+use super::{Reading, Subject, strictness};
+use crate::lint;
 use crate::product::Stage;
 use crate::settings::Settings;
 use crate::versions::directory::published_versions;
@@ -106,7 +107,12 @@ pub(super) fn read_file(
 }
 
 pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Options {
-    let is_for_progenitor = settings.is_for_progenitor();
+    let (purpose, interpretation) = match settings.sides {
+        _ if settings.is_for_progenitor() => (Purpose::Client, Interpretation::Progenitor),
+        Sides::Client => (Purpose::Client, Interpretation::Current),
+        Sides::Server => (Purpose::Server, Interpretation::Current),
+        Sides::Both => (Purpose::Both, Interpretation::Current),
+    };
     let of_crate = Options {
         name: settings.contract_name(),
         version: settings.version.clone(),
@@ -114,21 +120,12 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
         format_types: settings.own.format_types(),
         naming: settings.naming.clone(),
         only_schemas: settings.only_types,
-        has_no_server: settings.sides == Sides::Client || is_for_progenitor,
-        has_no_client: settings.sides == Sides::Server,
+        purpose,
+        interpretation,
         is_tolerant_client: settings.is_tolerant && settings.sides == Sides::Client,
         reconciles_properties: settings.reconciles_properties,
         keeps_undeclared: settings.keeps_all_undeclared(),
-        omits_webhooks: is_for_progenitor,
-        is_for_progenitor,
         ..Options::default()
-    };
-    // Every value matters to callers, even if a crate has no code for it.
-    let whole = || Options {
-        has_no_server: true,
-        has_no_client: true,
-        is_for_progenitor: false,
-        ..of_crate.clone()
     };
 
     match subject {
@@ -139,18 +136,15 @@ pub(crate) fn lowering_options(settings: &Settings, subject: Subject<'_>) -> Opt
         Subject::Current | Subject::Copy(_) => of_crate,
         Subject::Published(_) => Options { version: None, ..of_crate },
         Subject::Compared(rules) => Options {
-            omits_webhooks: false,
-            keeps_files_apart: rules.keeps_files_apart,
-            skips_query: rules.skips_query,
-            ignores_inline_parents: rules.ignores_inline_parents,
-            has_v2_types: rules.has_v2_types,
-            has_former_conventions: rules.has_former_conventions,
+            purpose: Purpose::Comparison,
+            interpretation: Interpretation::Former(rules),
             // The keys that choose names only applied to `v4` crates.
             naming: if rules.has_v2_types { Naming::default() } else { settings.naming.clone() },
-            ..whole()
+            ..of_crate
         },
-        // Webhooks are neither served nor called, so their faults mustn't be reported.
-        Subject::Tool => Options { omits_webhooks: true, is_for_tool: true, ..whole() },
+        Subject::Tool => {
+            Options { purpose: Purpose::Tool, interpretation: Interpretation::Current, ..of_crate }
+        }
     }
 }
 
@@ -170,7 +164,7 @@ fn lower(
     let [others, queries] = count_operations(resolver, &options);
     let facts = &mut reading.facts;
     // progenitor has no `QUERY` method.
-    facts.declared = others + if options.is_for_progenitor { 0 } else { queries };
+    facts.declared = others + if options.is_for_progenitor() { 0 } else { queries };
     facts.former_rules = FormerRules {
         keeps_files_apart: workspace.is_split(),
         skips_query: queries > 0,
@@ -198,10 +192,10 @@ fn lower(
     }
     // A crate contains its document, and progenitor reads one.
     let writes_crate = matches!(settings.layout, Layout::Crate(_)) && !settings.omits_code;
-    let expands = is_current && (writes_crate || options.is_for_progenitor);
-    let expand = if options.is_for_progenitor { expand_for_progenitor } else { expand };
+    let expands = is_current && (writes_crate || options.is_for_progenitor());
+    let expand = if options.is_for_progenitor() { expand_for_progenitor } else { expand };
     let expanded = (expands && !settings.only_types).then(|| expand(&lowered));
-    facts.server_gaps = (expands && !options.has_no_server).then(|| {
+    facts.server_gaps = (expands && options.has_server()).then(|| {
         ServerGaps::new(&lowered, |operation| lint::missing_statuses(&lowered.contract, operation))
     });
     let remainder = remainder(settings, subject, &lowered);
@@ -249,7 +243,7 @@ fn extern_files(settings: &Settings, workspace: &Workspace) -> Vec<SourceId> {
 /// resolver reports a broken reference only once, so call this after lowering.
 fn count_operations(resolver: &Resolver<'_>, options: &Options) -> [usize; 2] {
     // A progenitor-style client omits `x-ms-paths`, so it can't tell which of them are selected.
-    let has_overloads = options.selection.is_empty() || !options.is_for_progenitor;
+    let has_overloads = options.selection.is_empty() || !options.is_for_progenitor();
     let sections = ["paths"].into_iter().chain(has_overloads.then_some("x-ms-paths"));
     let root = resolver.workspace().root();
     let paths = sections.filter_map(|section| root.get(section)).flat_map(Node::members);

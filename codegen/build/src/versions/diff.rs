@@ -2,17 +2,17 @@
 
 use std::collections::HashSet;
 
-use counterpart_check::evolution::Versioned as _;
-use counterpart_check::evolution::judge::PRESENCE_RULES;
-use counterpart_check::verdict::{NotCompared, Position, Report, Side};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, Sources, Span, codes};
+use counterpart_diff::evolution::Versioned as _;
+use counterpart_diff::evolution::judge::PRESENCE_RULES;
+use counterpart_diff::verdict::{NotCompared, Position, Report, Side};
 use counterpart_model::{Contract, Operation};
-use counterpart_openapi::Selection;
+use counterpart_openapi::{FormerRules, Selection};
 
 use super::version_step::{Fit, VersionStep};
 use crate::build::Build;
 use crate::product::is_fault;
-use crate::read::{FormerRules, Language, Model, Reading, Subject, read};
+use crate::read::{Language, Model, Reading, Subject, read};
 use crate::settings::{Settings, UsageError, applicability};
 
 /// The result of [`Build::diff`].

@@ -2,10 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_check::evolution::judge::{self, Document};
-use counterpart_check::evolution::{Versioned as _, check_version};
-use counterpart_check::verdict::Report;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diff::evolution::judge::{self, Document};
+use counterpart_diff::evolution::{Versioned as _, check_version};
+use counterpart_diff::verdict::Report;
 use counterpart_emit::Evolution;
 use counterpart_model::{Contract, Member, Remainder};
 

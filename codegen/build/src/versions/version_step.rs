@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 
-use counterpart_check::verdict::Step;
+use counterpart_diff::verdict::Step;
 
 use super::directory::compare_versions;
 

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use counterpart_build::lint;
 use counterpart_build::{Generation, Product};
-use counterpart_check::lint;
 use counterpart_diagnostic::Span;
 use counterpart_diagnostic::render::escape;
 use itertools::Itertools;

@@ -47,7 +47,12 @@ fn repair(root: &Path, code: &str) -> Vec<Diagnostic> {
             .collect::<Vec<_>>()
     };
     let found = diagnostics();
-    let actions = found.iter().flat_map(Diagnostic::actions).collect::<Vec<_>>().join(", ");
+    let actions = found
+        .iter()
+        .flat_map(|one| &one.actions)
+        .map(String::as_str)
+        .collect::<Vec<_>>()
+        .join(", ");
     fs::write(root.join("overlay.yaml"), format!("overlay: 1.0.0\nactions: [{actions}]")).unwrap();
     assert!(!found.is_empty() && diagnostics().is_empty(), "{actions}");
     found

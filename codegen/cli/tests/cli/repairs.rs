@@ -111,7 +111,8 @@ fn all_actions_together_leave_no_loss() {
         let lost = losses(&before);
         assert!(!lost.is_empty() && lost.iter().all(|(_, code)| code.is_some()), "{lost:?}");
 
-        let actions: Vec<&str> = before.diagnostics.iter().flat_map(Diagnostic::actions).collect();
+        let actions: Vec<&str> =
+            before.diagnostics.iter().flat_map(|one| &one.actions).map(String::as_str).collect();
         let after = generate(&document, &actions, &scratch).unwrap();
         assert_eq!(losses(&after), BTreeSet::new(), "{}", document.display());
         assert_eq!(operations(&after).len(), after.declared);

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use counterpart_check::constraints::{Constraints, Relation};
-use counterpart_check::verdict::{Breaks, Change};
+use counterpart_diff::constraints::{Constraints, Relation};
+use counterpart_diff::verdict::{Breaks, Change};
 use counterpart_model::Literal;
 use itertools::Itertools;
 

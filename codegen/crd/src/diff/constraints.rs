@@ -1,9 +1,9 @@
-//! The keywords of a schema in the form in which `counterpart-check` compares them.
+//! The keywords of a schema in the form in which `counterpart-diff` compares them.
 
-use counterpart_check::constraints::{
+use counterpart_core::formats::decimal::Decimal;
+use counterpart_diff::constraints::{
     Constraint, Constraints, JsonTypes, Keyword, Limit, Relation, ValueFormat, compare,
 };
-use counterpart_core::formats::decimal::Decimal;
 use counterpart_model::{JsonType, Literal};
 
 use crate::schema::{Flag, Schema, UNCHECKED_FORMATS};

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_check::evolution::Versioned as _;
-use counterpart_check::verdict::{Breaks, Change, Report, Rule, Scope, Side};
 use counterpart_diagnostic::Span;
+use counterpart_diff::evolution::Versioned as _;
+use counterpart_diff::verdict::{Breaks, Change, Report, Rule, Scope, Side};
 
 use super::site::{Site, version_scope};
 use super::{objects, rules, schemas};

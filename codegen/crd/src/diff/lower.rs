@@ -4,7 +4,7 @@
 //! So the types lack each property that the validator of the model could misjudge, and no example
 //! contains one.
 
-use counterpart_check::constraints::{Constraint, Keyword, Limit, ValueFormat};
+use counterpart_diff::constraints::{Constraint, Keyword, Limit, ValueFormat};
 use counterpart_model::{
     Additional, Array, Assertion, Bound, Choices, Definition, Direction, Docs, Enum, Integer,
     IntegerRepr, JsonType, Literal, Map, Member, Name, Number, Object, Origin, Presence, Shape,

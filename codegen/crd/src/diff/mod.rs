@@ -17,7 +17,7 @@ mod values;
 
 use std::collections::BTreeSet;
 
-use counterpart_check::verdict::Report;
+use counterpart_diff::verdict::Report;
 
 pub use self::objects::object_contract;
 pub use self::rules::RULES;

@@ -17,7 +17,7 @@ pub(super) const MEDIA_TYPE: &str = "application/json";
 /// Returns a contract with an operation for each version of each kind, whose request body is an
 /// object without its `status`.
 ///
-/// The [`Narrowing`](counterpart_check::verdict::Narrowing)s of [`judge`](super::judge) refer to
+/// The [`Narrowing`](counterpart_diff::verdict::Narrowing)s of [`judge`](super::judge) refer to
 /// it.
 pub fn object_contract(model: &Model) -> Option<Contract> {
     let origin = Origin { span: model.place(), pointer: String::new() };

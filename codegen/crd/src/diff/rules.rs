@@ -1,7 +1,7 @@
 //! The kinds of changes to definitions. Rules for schemas have the verdict for a place outside of
 //! `status`.
 
-use counterpart_check::verdict::Breaks;
+use counterpart_diff::verdict::Breaks;
 
 const NOTHING: Breaks = Breaks::NOTHING;
 const CALLERS: Breaks = Breaks::CALLERS;
@@ -9,7 +9,7 @@ const IMPLEMENTATIONS: Breaks = Breaks::IMPLEMENTATIONS;
 const RUST: Breaks = Breaks::RUST_NAMES;
 const BOTH: Breaks = CALLERS.and(IMPLEMENTATIONS);
 
-counterpart_check::rules! {
+counterpart_diff::rules! {
     KIND_ADDED = "kind-added", NOTHING, "A kind was added.";
     KIND_REMOVED = "kind-removed", BOTH.and(RUST), "A kind was removed, renamed or moved to another group.";
     PLURAL_CHANGED = "plural-changed", BOTH, "A kind's plural name changed, which changes its URLs and makes it a different CRD in the cluster.";

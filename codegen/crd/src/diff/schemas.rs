@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use counterpart_check::constraints::JsonTypes;
-use counterpart_check::verdict::{Breaks, Change, NotCompared, Position, Report, Segment, Side};
+use counterpart_diff::constraints::JsonTypes;
+use counterpart_diff::verdict::{Breaks, Change, NotCompared, Position, Report, Segment, Side};
 
 use super::constraints::types;
 use super::site::Site;

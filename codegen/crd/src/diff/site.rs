@@ -1,8 +1,8 @@
 //! A place in the objects of a version, and the changes there.
 
-use counterpart_check::constraints::Relation;
-use counterpart_check::verdict::{Breaks, Change, Narrowing, Rule, Scope, Segment, Side, Start};
 use counterpart_diagnostic::Span;
+use counterpart_diff::constraints::Relation;
+use counterpart_diff::verdict::{Breaks, Change, Narrowing, Rule, Scope, Segment, Side, Start};
 
 use super::objects::MEDIA_TYPE;
 use super::rules;

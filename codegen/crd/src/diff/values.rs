@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use counterpart_check::constraints::{Constraint, Keyword, Limit, ValueFormat};
-use counterpart_check::verdict::{Breaks, Change};
+use counterpart_diff::constraints::{Constraint, Keyword, Limit, ValueFormat};
+use counterpart_diff::verdict::{Breaks, Change};
 use counterpart_model::{Format, JsonType, Literal};
 use itertools::Itertools;
 

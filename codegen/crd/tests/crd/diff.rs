@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_check::verdict::{Change, Report};
 use counterpart_crd::{RULES, judge};
+use counterpart_diff::verdict::{Change, Report};
 
 use crate::{GREETINGS, edited, of_file, with_properties};
 

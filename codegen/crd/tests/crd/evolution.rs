@@ -1,7 +1,7 @@
 //! Changes since a published version.
 
-use counterpart_check::evolution::{Versioned, check_version, sentences};
 use counterpart_crd::Model;
+use counterpart_diff::evolution::{Versioned, check_version, sentences};
 
 use crate::{GREETINGS, edited, of_file};
 

@@ -44,6 +44,7 @@
 //
 // The steps share these:
 //
+// - `options.rs` has the caller's choices, and `former_rules.rs` the ways that 0.1 read documents.
 // - `context.rs` has their state, `Lowering`, and reads fields, reporting unknown or mistyped ones.
 // - `names/` turns names into Rust identifiers, and handles reserved words and collisions.
 // - `wire_name.rs` trims or reports stray whitespace in the names that are sent.
@@ -62,11 +63,13 @@ mod conjuncts;
 mod context;
 pub(crate) mod document;
 mod faults;
+mod former_rules;
 mod media_type;
 mod misdescribed;
 mod mixed_versions;
 pub(crate) mod names;
 mod operation;
+mod options;
 pub(crate) mod overlay;
 pub(crate) mod paging;
 mod parameter;
@@ -98,100 +101,14 @@ use counterpart_document::resolve::Resolver;
 use counterpart_model::{
     Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
 };
+pub use former_rules::FormerRules;
 use operation::{Draft, Site};
-use paging::{PageOptions, PageReport};
+pub use options::{Interpretation, Options, Purpose};
+use paging::PageReport;
 use pattern::Patterns;
 pub use selection::Selection;
 use service::Untagged;
 use std::collections::{HashMap, HashSet};
-
-/// Choices about how a document is lowered.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[expect(
-    clippy::struct_excessive_bools,
-    reason = "each is a choice of its own, which callers set by name"
-)]
-pub struct Options {
-    /// The contract's name in kebab case, such as `provider-bundles`.
-    pub name: String,
-    /// Replaces `info.version`.
-    pub version: Option<String>,
-    /// The operations to lower. Unless it is empty, the contract only has the types that they use.
-    pub selection: Selection,
-    /// The Rust types of strings and numbers, by their `format`.
-    pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
-    /// The choices about names in Rust.
-    pub naming: names::Naming,
-    /// The rules that give operations a pager.
-    pub pages: PageOptions,
-    /// True if only the schemas of the root document are lowered. It need not be an OpenAPI
-    /// document then.
-    pub only_schemas: bool,
-    /// The files whose types come from other crates. The subtypes of a schema are also looked for
-    /// in them.
-    pub schema_files: Vec<SourceId>,
-    /// True if a root entry that refers to another file is an alias of that schema, and not the
-    /// schema itself. `diff` uses this to recognize the IDs in stored accept files.
-    pub keeps_files_apart: bool,
-    /// True if `QUERY` operations are reported instead of lowered. `diff` uses this likewise.
-    pub skips_query: bool,
-    /// True if an inline schema's `mapping` never makes it an enum. `diff` uses this likewise.
-    pub ignores_inline_parents: bool,
-    /// True for the types of 0.1's `v2` interface. `diff` uses this likewise.
-    pub has_v2_types: bool,
-    /// True if only the conventions that 0.1 knew are interpreted. `diff` uses this likewise.
-    pub has_former_conventions: bool,
-    /// True if no server is generated from the model.
-    pub has_no_server: bool,
-    /// True if no client is generated from the model, and so no webhook receiver either.
-    pub has_no_client: bool,
-    /// True if the model is for `mock` or `conform`, which expect the same parts as a server.
-    pub is_for_tool: bool,
-    /// True if the model is only for a tolerant client, which keeps all that it can.
-    pub is_tolerant_client: bool,
-    /// True if a property whose schemas contradict each other is kept, as for a tolerant client.
-    pub reconciles_properties: bool,
-    /// True if every open struct will get a map of its undeclared properties.
-    pub keeps_undeclared: bool,
-    /// True if webhooks and callbacks are reported instead of lowered.
-    pub omits_webhooks: bool,
-    /// True if the model is for a progenitor-style client, which reads a document literally, as
-    /// progenitor does.
-    ///
-    /// Nonnegative integers are unsigned, and decimals are `f64`. Conventions aren't interpreted,
-    /// such as those of FastAPI, ASP.NET, `AutoRest` and grpc-gateway, and likely mistakes aren't
-    /// corrected. Types aren't simplified, and a few can't represent every valid value. Files are
-    /// kept apart, `QUERY` operations are skipped, and recursive inline schemas are unrolled.
-    pub is_for_progenitor: bool,
-}
-
-impl Options {
-    /// Returns true if the crate only has Counterpart's own client. Its document usually belongs to
-    /// a third party, so it gets warnings about likely mistakes.
-    fn is_client_only(&self) -> bool {
-        self.has_no_server && !self.has_no_client && !self.is_for_progenitor
-    }
-
-    /// Returns true if nonnegative integers are unsigned, decimals are `f64`, and neither types nor
-    /// media types are simplified.
-    pub(crate) fn has_plain_types(&self) -> bool {
-        self.has_v2_types || self.is_for_progenitor
-    }
-
-    /// Returns true if paths, names and keywords only mean what the specification says.
-    fn is_literal(&self) -> bool {
-        self.has_former_conventions || self.is_for_progenitor
-    }
-
-    /// Returns true if the contract is only read to compare it with another version.
-    fn is_compared(&self) -> bool {
-        self.has_no_server && self.has_no_client && !self.is_for_tool
-    }
-
-    fn merges_files(&self) -> bool {
-        !self.keeps_files_apart && !self.is_for_progenitor
-    }
-}
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
 #[derive(Debug)]
@@ -260,7 +177,7 @@ fn lower_document<'w>(mut lowering: Lowering<'w>) -> (Option<Lowered<'w>>, Diagn
     let (mut lowered, mut diagnostics) = contract(lowering, drafts);
 
     // These steps need the finished types.
-    if !options.has_no_server {
+    if options.has_server() {
         read_only::check(&lowered, &options, skipped_parts, &mut diagnostics);
     }
     let workspace = lowered.resolver.workspace();
@@ -281,7 +198,7 @@ fn lower_document<'w>(mut lowering: Lowering<'w>) -> (Option<Lowered<'w>>, Diagn
 /// `x-counterpart`, the security schemes and the error codes.
 fn read_root(lowering: &mut Lowering<'_>) {
     document::root(lowering);
-    if lowering.options.selection.is_empty() && lowering.options.omits_webhooks {
+    if lowering.options.selection.is_empty() && lowering.options.omits_webhooks() {
         document::webhooks(lowering);
     }
     lowering.notation = x_counterpart::read(lowering);
@@ -297,7 +214,7 @@ struct Sites<'a> {
 /// Finds and names all operations. Their names do not depend on the selection.
 fn sites<'a>(lowering: &mut Lowering<'a>) -> Sites<'a> {
     let sites = operation::sites(lowering);
-    let webhooks = if lowering.options.omits_webhooks {
+    let webhooks = if lowering.options.omits_webhooks() {
         Vec::new()
     } else {
         operation::webhooks(lowering, &sites)
@@ -380,7 +297,7 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Lowered<
     let is_whole = lowering.options.selection.is_empty();
     let has_inline_parents = lowering.schemas.has_inline_parents();
     let is_merged = lowering.options.merges_files();
-    let is_for_progenitor = lowering.options.is_for_progenitor;
+    let is_for_progenitor = lowering.options.is_for_progenitor();
     let (problems, finished) = finish(lowering, drafts);
     let Finished {
         types,

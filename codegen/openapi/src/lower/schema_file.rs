@@ -78,7 +78,7 @@ pub(super) fn lower(lowering: Lowering<'_>) -> (Lowered<'_>, Diagnostics) {
         selected_webhooks: 0,
         has_inline_parents,
         pages: PageReport::default(),
-        is_for_progenitor: options.is_for_progenitor,
+        is_for_progenitor: options.is_for_progenitor(),
         exclusion: None,
         omissions: Omissions::new(unenforced, &diagnostics, false),
         resolver,

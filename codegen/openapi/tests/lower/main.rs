@@ -99,7 +99,10 @@ fn lowered_text(text: &str, options: &Options) -> Lowered {
 
 /// The options for a progenitor-style client.
 fn for_progenitor() -> Options {
-    Options { is_for_progenitor: true, omits_webhooks: true, ..Options::default() }
+    Options {
+        interpretation: counterpart_openapi::Interpretation::Progenitor,
+        ..Options::default()
+    }
 }
 
 /// Indents all lines.

@@ -1,7 +1,7 @@
 //! Inheritance across files, and from inline parents.
 
 use counterpart_model::Shape;
-use counterpart_openapi::Options;
+use counterpart_openapi::{FormerRules, Interpretation, Options};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -118,7 +118,9 @@ fn a_child_in_another_file_that_disables_its_parent_is_reported() {
         )
     };
 
-    let apart = lower(&Options { keeps_files_apart: true, ..Options::default() });
+    let rules = FormerRules { keeps_files_apart: true, ..FormerRules::default() };
+    let apart =
+        lower(&Options { interpretation: Interpretation::Former(rules), ..Options::default() });
     assert_eq!(values(&apart), ["dog"]);
     let merged = lower(&Options::default());
     assert_eq!(values(&merged), [""; 0]);

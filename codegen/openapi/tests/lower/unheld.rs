@@ -45,7 +45,8 @@ fn lower(document: &Value, actions: &[&str]) -> (Contract, Vec<Diagnostic>) {
 
 /// The model after the overlays of the diagnostics, which must leave none.
 fn remedied(document: &Value, diagnostics: &[Diagnostic]) -> Contract {
-    let actions: Vec<&str> = diagnostics.iter().flat_map(Diagnostic::actions).collect();
+    let actions: Vec<&str> =
+        diagnostics.iter().flat_map(|one| &one.actions).map(String::as_str).collect();
     let (contract, left) = lower(document, &actions);
     assert!(left.is_empty(), "{document}\n{actions:?}\n{left:?}");
     contract

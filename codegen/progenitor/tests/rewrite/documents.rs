@@ -17,8 +17,7 @@ pub(crate) fn load(name: &str, path: &Path) -> Option<(Contract, Sources, Diagno
     let resolver = Resolver::new(&workspace, version);
     let options = Options {
         name: name.to_owned(),
-        is_for_progenitor: true,
-        omits_webhooks: true,
+        interpretation: counterpart_openapi::Interpretation::Progenitor,
         ..Options::default()
     };
     let (lowered, found) = counterpart_openapi::lower(&resolver, &options);

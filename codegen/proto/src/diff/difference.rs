@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use counterpart_check::verdict::{Breaks, Change, Position, Rule};
+use counterpart_diff::verdict::{Breaks, Change, Position, Rule};
 
 use super::usage::Usage;
 use super::version::Type;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_check::verdict::Position;
+use counterpart_diff::verdict::Position;
 use prost_reflect::{
     Cardinality, ExtensionDescriptor, FieldDescriptor, Kind, MessageDescriptor, Value,
 };

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use counterpart_check::verdict::Breaks;
+use counterpart_diff::verdict::Breaks;
 use prost_reflect::Kind;
 
 use super::difference::{Difference, Effect, Subject};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_check::verdict::{Breaks, Rule};
+use counterpart_diff::verdict::{Breaks, Rule};
 use prost_reflect::{FieldDescriptor, MessageDescriptor, Value};
 
 use super::difference::{Difference, Effect, Subject};

@@ -7,7 +7,7 @@
 //! 3. `usage` finds out whether the type is in requests or in responses, which decides whether
 //!    callers are hurt.
 //!
-//! The comparison for published versions in `counterpart-check` decides whether an implementation
+//! The comparison for published versions in `counterpart-diff` decides whether an implementation
 //! must be reviewed, so it reports only changes that methods reach. If it finds one, the report
 //! here is not empty either.
 
@@ -29,8 +29,8 @@ mod version;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::evolution::{self, Versioned as _};
-use counterpart_check::verdict::{Breaks, Change, NotCompared, Position, Report, Side};
+use counterpart_diff::evolution::{self, Versioned as _};
+use counterpart_diff::verdict::{Breaks, Change, NotCompared, Position, Report, Side};
 
 use self::difference::{Difference, Effect};
 use self::matching::Matching;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use counterpart_check::verdict::Rule;
+use counterpart_diff::verdict::Rule;
 use prost_reflect::{EnumDescriptor, MessageDescriptor};
 
 use super::difference::{Difference, Subject};

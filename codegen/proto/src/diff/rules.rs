@@ -3,7 +3,7 @@
 //! A rule has the verdict for a message that is in both requests and responses. If callers only
 //! send it, or only receive it, the change may be one that just implementations have to follow.
 
-use counterpart_check::verdict::{Breaks, Rule};
+use counterpart_diff::verdict::{Breaks, Rule};
 
 const NOTHING: Breaks = Breaks::NOTHING;
 const SOURCE: Breaks = Breaks::SOURCE;
@@ -14,7 +14,7 @@ const JSON: Breaks = CALLERS.and(Breaks::JSON);
 const FORMATS: Breaks = BINARY.and(JSON);
 const ALL: Breaks = FORMATS.and(SOURCE);
 
-counterpart_check::rules! {
+counterpart_diff::rules! {
     PACKAGE_CHANGED = "package-changed", ALL, "A file's package changed, which changes method paths and type URLs.";
     SYNTAX_CHANGED = "syntax-changed", NOTHING, "A file switched between proto2, proto3 and editions. Any effects on fields are reported separately.";
     DEFINITIONS_MOVED = "definitions-moved", NOTHING, "Definitions moved to another file in the same package, which only affects imports.", Patch;

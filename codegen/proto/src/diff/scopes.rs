@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::Scope;
+use counterpart_diff::verdict::Scope;
 use prost_reflect::DescriptorPool;
 
 use super::usage::Usage;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::{Position, Side};
 use counterpart_diagnostic::Span;
+use counterpart_diff::verdict::{Position, Side};
 use counterpart_model::rpc::{Contract, Message};
 use prost_reflect::{
     DescriptorPool, EnumDescriptor, ExtensionDescriptor, FieldDescriptor, FileDescriptor, Kind,

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use counterpart_check::evolution::{Versioned, evolution};
 use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_diff::evolution::{Versioned, evolution};
 use counterpart_model::rpc::Contract;
 use counterpart_proto::{Documents, Request, load};
 

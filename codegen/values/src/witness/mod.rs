@@ -16,7 +16,7 @@ mod rejection;
 mod route;
 mod values;
 
-use counterpart_check::verdict::{Narrowing, Segment};
+use counterpart_diff::verdict::{Narrowing, Segment};
 use counterpart_model::{Contract, Operation};
 use serde_json::Value;
 

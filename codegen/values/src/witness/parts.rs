@@ -1,6 +1,6 @@
 //! The parts of a request in both versions: parameters, bodies, and the parts of a multipart body.
 
-use counterpart_check::verdict::{Narrowing, Segment, Start};
+use counterpart_diff::verdict::{Narrowing, Segment, Start};
 use counterpart_model::{
     Content, Media, Operation, Parameter, ParameterStyle, Place, Presence, Type, TypeId,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::{HashSet, VecDeque};
 
-use counterpart_check::verdict::Segment;
+use counterpart_diff::verdict::Segment;
 use counterpart_model::{Additional, OneWay, Type, TypeId};
 
 use super::MAX_ROUTES;

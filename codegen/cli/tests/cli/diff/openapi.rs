@@ -1,4 +1,4 @@
-//! Verdicts on OpenAPI documents. The tests of `counterpart-check` have a case for each rule.
+//! Verdicts on OpenAPI documents. The tests of `counterpart-diff` have a case for each rule.
 
 use super::{check, folder_with, lines, report, run};
 use crate::command::DOCUMENT;

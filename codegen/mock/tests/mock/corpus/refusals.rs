@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::LoadedDocument;
-use counterpart_check::lint::undocumented_refusals;
+use counterpart_build::lint::undocumented_refusals;
 use counterpart_document::load::Disk;
 use counterpart_model::{
     Contract, Fault, FaultSource, Operation, Place, PreparedAnswer, Presence, Raised, Type,

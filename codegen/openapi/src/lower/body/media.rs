@@ -56,7 +56,7 @@ fn listed<'a>(
 ) -> Vec<Member<'a>> {
     let mut members: Vec<_> =
         lowering.object(content).into_iter().flat_map(Node::members).collect();
-    if !lowering.options.is_for_progenitor {
+    if !lowering.options.is_for_progenitor() {
         synonyms::remove_those_of_asp_net(lowering, &mut members, direction);
     }
     members

@@ -8,6 +8,7 @@ use super::super::parameter::kind::{is_scalar, json_kind, kind};
 use super::form::{encodings, unused_members};
 use super::media::Medium;
 use super::{files, header, parts};
+use crate::Purpose;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Content, Direction, Name, Part, Presence, Text, Type};
@@ -71,7 +72,7 @@ fn is_skipped<'a>(
     medium: &Medium<'_, 'a>,
     property: &Property<'a>,
 ) -> bool {
-    (!lowering.options.has_no_server || lowering.options.is_for_tool)
+    (lowering.options.has_server() || lowering.options.purpose == Purpose::Tool)
         && is_withheld(lowering, medium, property, medium.direction)
 }
 
@@ -232,7 +233,7 @@ fn part<'a>(
     let presence = if is_null_missing {
         Presence::Optional
     } else {
-        let is_one_way = !lowering.options.has_v2_types
+        let is_one_way = !lowering.options.former_rules().has_v2_types
             && lowering.schemas.is_for_other_direction(property.schema, medium.direction);
         let is_required = property.required && !is_one_way;
         lowering.schemas.presence(property.schema, is_required)

@@ -51,7 +51,7 @@ impl Subject<'_, '_> {
 
 /// Checks the lowered operations. `sites` also has those outside the selection.
 pub(super) fn check<'a>(lowering: &mut Lowering<'a>, drafts: &[Draft<'a>], sites: &[Site<'a>]) {
-    if lowering.options.has_no_client {
+    if !lowering.options.has_client() {
         return;
     }
 

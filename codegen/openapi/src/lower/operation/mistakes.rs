@@ -84,7 +84,7 @@ pub(super) fn check_authorization(
     let is_required = parameter.get("required").and_then(Node::as_bool) == Some(true);
     let is_unstated =
         [site.operation, lowering.root].iter().all(|one| one.get("security").is_none());
-    if is_required && is_unstated && !lowering.options.has_no_server && site.webhook.is_none() {
+    if is_required && is_unstated && lowering.options.has_server() && site.webhook.is_none() {
         let message = "a required `Authorization` parameter doesn't authenticate callers";
         cause = Diagnostic::warning(codes::operation::PARAMETER_RESERVED, message)
             .at(parameter.place(), "the server ignores this parameter")
@@ -117,7 +117,7 @@ pub(super) fn check_token_endpoint(
     security: &Security,
 ) {
     let is_inherited = site.operation.get("security").is_none();
-    if lowering.options.has_no_server || site.method != Method::Post || !is_inherited {
+    if !lowering.options.has_server() || site.method != Method::Post || !is_inherited {
         return;
     }
 

@@ -163,7 +163,7 @@ fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Operatio
 fn callbacks<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
     let help = match site.webhook {
         Some(_) => "only operations under `paths` can have callbacks; describe it under `webhooks`",
-        None if !lowering.options.omits_webhooks => return,
+        None if !lowering.options.omits_webhooks() => return,
         None => WEBHOOKS_HELP,
     };
     for (name, callback) in lowering.map(site.operation, "callbacks") {

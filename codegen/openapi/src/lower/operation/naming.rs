@@ -29,7 +29,7 @@ pub(super) fn identifiers(
 ) -> Vec<OperationNames> {
     let options = &lowering.options;
     let words =
-        if options.is_for_progenitor { wires.to_vec() } else { shortened(wires, operations) };
+        if options.is_for_progenitor() { wires.to_vec() } else { shortened(wires, operations) };
     // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs
     // to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();

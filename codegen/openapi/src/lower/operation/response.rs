@@ -91,7 +91,7 @@ fn one<'a>(
         let mut response = with_content(lowering, site, answer)?;
         // A generated server sends what its document says.
         let options = &lowering.options;
-        if !options.has_no_client && !options.is_for_progenitor && site.webhook.is_none() {
+        if options.has_client() && !options.is_for_progenitor() && site.webhook.is_none() {
             redirect::replace_file(&mut response, written);
         }
         answers.responses.push(response);

@@ -260,7 +260,8 @@ pub(super) fn path_item<'a>(
     }
     for (name, node) in items.iter().copied().flat_map(declared_operations) {
         let Some(method) = METHODS.iter().find(|method| method.as_str() == name) else { continue };
-        let skips_query = lowering.options.skips_query || lowering.options.is_for_progenitor;
+        let skips_query =
+            lowering.options.former_rules().skips_query || lowering.options.is_for_progenitor();
         if *method == Method::Query && skips_query {
             let message = "this kind of client can't send `QUERY` requests";
             let skipped = Diagnostic::skipped(codes::operation::NEWER_CONSTRUCT, message);

@@ -319,7 +319,7 @@ fn schema_form<'a>(
     if let Some(objection) = style::objection(&style, &kind, written.name) {
         return Err(styleless(lowering, written, objection));
     }
-    if matches!(style, ParameterStyle::Cookie { .. }) && lowering.options.is_for_progenitor {
+    if matches!(style, ParameterStyle::Cookie { .. }) && lowering.options.is_for_progenitor() {
         return Err(lowering.report(
             Diagnostic::skipped(
                 codes::operation::PARAMETER_STYLE,

@@ -2,6 +2,7 @@
 
 use super::super::Lowering;
 use super::super::schema::Schemas;
+use crate::Purpose;
 use counterpart_model::{
     Literal, Member, MemberSource, Object, OneWay, ProblemMember, Shape, Type,
 };
@@ -36,7 +37,7 @@ pub(super) fn members(
     lowering: &Lowering<'_>,
 ) -> Result<Vec<ProblemMember>, OtherStatus> {
     let Lowering { schemas, options, .. } = lowering;
-    let has_write_only = options.is_literal() || options.is_compared();
+    let has_write_only = options.is_literal() || options.purpose == Purpose::Comparison;
     let mut members = Vec::new();
     for pin in &object.pins {
         members.push(member(&pin.wire, pinned(&pin.wire, &pin.value, facts)?));

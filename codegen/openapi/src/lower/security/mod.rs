@@ -7,7 +7,7 @@ use super::context::{Lowering, Reported, docs, expectation, origin};
 use super::names::fields;
 use super::operation::{Site, operation_name};
 use super::schema::literal;
-use super::{Options, overlay, wire_name};
+use super::{Purpose, overlay, wire_name};
 use counterpart_diagnostic::{
     Diagnostic, ErrorFor, LossKind, Severity, Span, codes, is_spelling_of, nearest_name,
 };
@@ -178,9 +178,9 @@ pub(super) fn requirements<'a>(
         // Only a handler could let the wrong caller in. A client sends all its credentials.
         let options = &lowering.options;
         let is_skipped = match site.webhook {
-            None => !options.has_no_server && !is_harmless,
+            None => options.has_server() && !is_harmless,
             // A webhook inherits no requirement, so an empty value overrides nothing.
-            Some(_) => !options.has_no_client && !is_blank(list),
+            Some(_) => options.has_client() && !is_blank(list),
         };
         if is_skipped {
             let label = "handlers can't enforce this requirement";
@@ -221,11 +221,8 @@ fn is_blank(node: Node<'_>) -> bool {
 
 /// Returns true if the crate only sends an operation's requests, so that it authenticates nobody.
 fn is_only_sent(lowering: &Lowering<'_>, site: &Site<'_>) -> bool {
-    let Options { has_no_server, has_no_client, .. } = lowering.options;
-    match site.webhook {
-        None => has_no_server && !has_no_client,
-        Some(_) => has_no_client && !has_no_server,
-    }
+    let sender = if site.webhook.is_some() { Purpose::Server } else { Purpose::Client };
+    lowering.options.purpose == sender
 }
 
 /// Returns `None` for a requirement with an undefined scheme, which a sender can still meet with

@@ -4,9 +4,9 @@ mod cases;
 
 use std::collections::BTreeSet;
 
-use counterpart_check::verdict::{Change, Report, Side};
 use counterpart_diagnostic::render::{Style, text};
 use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_diff::verdict::{Change, Report, Side};
 use counterpart_proto::{CelRules, Documents, Model, Purpose, RULES, Request, judge};
 
 /// Text of a contract, and its replacement.

@@ -1,8 +1,8 @@
 //! Rules in CEL, from their diagnostics to the response over gRPC and REST.
 
 use counterpart_build::{Build, Layout, Membership, Package, Runtime};
-use counterpart_check::evolution::{Versioned, sentences};
 use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_diff::evolution::{Versioned, sentences};
 use counterpart_grpc::standard::rest::RestLayer;
 use counterpart_grpc::standard::{Call, Code, Failure, Receiver};
 use counterpart_grpc::validation::Validate;

@@ -1,6 +1,6 @@
 //! A changed rule is a change of the contract.
 
-use counterpart_check::evolution::{Versioned, sentences};
+use counterpart_diff::evolution::{Versioned, sentences};
 
 use crate::{VALIDATE, documents, load};
 

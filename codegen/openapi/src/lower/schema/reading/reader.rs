@@ -42,7 +42,7 @@ pub(crate) struct SchemaReader<'a> {
     /// The schemas that each parent's discriminator selects. No `$ref` needs to lead to them.
     pub(crate) selected_children: HashMap<Node<'a>, HashSet<Node<'a>>>,
     pub(crate) unmapped: Vec<Unmapped<'a>>,
-    /// The opposite of [`Options::has_no_client`](crate::Options::has_no_client).
+    /// True if a client is generated from the model.
     pub(crate) has_client: bool,
     /// True if likely mistakes in a third party's document are reported.
     pub(crate) is_client_only: bool,
@@ -53,7 +53,7 @@ pub(crate) struct SchemaReader<'a> {
     /// True if keywords only mean what the specification says, and only `properties` and `required`
     /// add fields. [`conventions`](super::conventions) has what changes otherwise.
     pub(crate) is_literal: bool,
-    /// The opposite of [`Options::has_no_server`](crate::Options::has_no_server).
+    /// True if a server is generated from the model.
     pub(crate) has_server: bool,
     /// See [`Options::keeps_undeclared`](crate::Options::keeps_undeclared).
     pub(crate) keeps_undeclared: bool,
@@ -115,19 +115,20 @@ impl<'a> SchemaReader<'a> {
             shared,
             entries,
             merges_files: options.merges_files(),
-            finds_inline_parents: !options.ignores_inline_parents && !options.is_for_progenitor,
+            finds_inline_parents: !options.former_rules().ignores_inline_parents
+                && !options.is_for_progenitor(),
             has_inline_parents: false,
             families: Vec::new(),
             part_discriminators: Vec::new(),
             used_discriminators: HashSet::new(),
             selected_children: HashMap::new(),
             unmapped: Vec::new(),
-            has_client: !options.has_no_client,
+            has_client: options.has_client(),
             is_client_only: options.is_client_only(),
-            is_for_progenitor: options.is_for_progenitor,
+            is_for_progenitor: options.is_for_progenitor(),
             has_plain_types: options.has_plain_types(),
             is_literal: options.is_literal(),
-            has_server: !options.has_no_server,
+            has_server: options.has_server(),
             keeps_undeclared: options.keeps_undeclared,
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,

@@ -47,7 +47,7 @@ struct Inline<'a> {
 impl<'a> Cycles<'a> {
     pub(crate) fn new(options: &Options) -> Self {
         Self {
-            is_finite: !options.is_for_progenitor,
+            is_finite: !options.is_for_progenitor(),
             only_schemas: options.only_schemas,
             ..Self::default()
         }

@@ -40,7 +40,11 @@ fn lower_30(schemas: &str) -> String {
 
 /// Like [`lower`], for a progenitor-style client.
 fn lower_for_progenitor(schemas: &str) -> String {
-    lower_as(Version::V3_1, schemas, &Options { is_for_progenitor: true, ..Options::default() })
+    lower_as(
+        Version::V3_1,
+        schemas,
+        &Options { interpretation: crate::Interpretation::Progenitor, ..Options::default() },
+    )
 }
 
 fn lower_as(version: Version, schemas: &str, options: &Options) -> String {

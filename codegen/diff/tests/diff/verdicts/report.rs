@@ -1,6 +1,6 @@
 //! Ids, places, positions and the data for examples.
 
-use counterpart_check::verdict::{Report, Segment, Side, Start, Step};
+use counterpart_diff::verdict::{Report, Segment, Side, Start, Step};
 use counterpart_model::Place;
 
 use super::cases::{with_operation, with_root, with_schema};
@@ -20,7 +20,7 @@ fn with_limits(limits: &[u32]) -> String {
 }
 
 fn ids(report: &Report) -> Vec<String> {
-    report.changes.iter().map(counterpart_check::verdict::Change::id).collect()
+    report.changes.iter().map(counterpart_diff::verdict::Change::id).collect()
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Documents whose schemas have very many paths or pairs. A comparison that follows each of them
 //! would not end.
 
-use counterpart_check::verdict::Report;
+use counterpart_diff::verdict::Report;
 
 use super::cases::with_root;
 use super::compare;

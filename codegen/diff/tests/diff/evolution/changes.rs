@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use counterpart_check::evolution::Versioned;
+use counterpart_diff::evolution::Versioned;
 
 use super::{BASE, Edit, contract, edit};
 

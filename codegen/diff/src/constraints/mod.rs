@@ -6,7 +6,7 @@
 //! that the whole schema allows: `maxLength: 5` refuses nothing where `enum: [a, b]` was.
 //!
 //! ```
-//! use counterpart_check::constraints::{Constraint, Constraints, Keyword, Relation, compare};
+//! use counterpart_diff::constraints::{Constraint, Constraints, Keyword, Relation, compare};
 //! use counterpart_model::Literal;
 //!
 //! let listed = Constraints::from_iter([Constraint::listed(&[Literal::String("a".into())])]);

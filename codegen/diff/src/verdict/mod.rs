@@ -4,7 +4,7 @@
 //! Each contract language defines its own [`Rule`]s and produces a [`Report`] of [`Change`]s.
 //!
 //! ```
-//! use counterpart_check::verdict::{Breaks, Change, Rule, Step};
+//! use counterpart_diff::verdict::{Breaks, Change, Rule, Step};
 //!
 //! const SHORTER: Rule =
 //!     Rule::new("request-max-length-decreased", "`maxLength` decreased.", Breaks::CALLERS);

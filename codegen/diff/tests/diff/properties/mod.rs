@@ -14,7 +14,7 @@ mod steps;
 
 use std::collections::BTreeSet;
 
-use counterpart_check::evolution::{Change, Versioned};
+use counterpart_diff::evolution::{Change, Versioned};
 use counterpart_model::{Contract, Literal};
 use counterpart_test_support::random::Random;
 

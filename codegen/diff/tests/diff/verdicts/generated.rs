@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_check::verdict::Breaks;
+use counterpart_diff::verdict::Breaks;
 use counterpart_emit::{Enums, Layout, Options, Sides, emit};
 
 use super::cases::{self, Case};

@@ -3,26 +3,27 @@
 //! A change's ID depends on them, and accept files store IDs. So `diff` compares two versions under
 //! these rules if an entry matches nothing otherwise. `conform --accept` does the same for its IDs.
 
+/// The rules that apply. The default has none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "the rules are independent")]
-pub(crate) struct FormerRules {
+pub struct FormerRules {
     /// A root entry that refers to a schema in another file is an alias, rather than that schema.
-    pub(super) keeps_files_apart: bool,
-    pub(super) skips_query: bool,
+    pub keeps_files_apart: bool,
+    pub skips_query: bool,
     /// An inline schema with a `mapping` is a struct.
-    pub(super) ignores_inline_parents: bool,
+    pub ignores_inline_parents: bool,
     /// A `$ref` in place of `paths` isn't followed.
-    pub(super) ignores_sections: bool,
+    pub ignores_sections: bool,
     /// Types are those of the `v2` interface, which applied unless a crate had chosen `v4`.
-    pub(super) has_v2_types: bool,
+    pub has_v2_types: bool,
     /// Paths and names aren't repaired, and keywords such as a nested `writeOnly` aren't
     /// interpreted. Every 0.1 release had this rule.
-    pub(super) has_former_conventions: bool,
+    pub has_former_conventions: bool,
 }
 
 impl FormerRules {
     /// Returns every combination of the rules that affect either version. Only OpenAPI has any.
-    pub(crate) fn combinations([mut old, mut new]: [Self; 2]) -> Vec<Self> {
+    pub fn combinations([mut old, mut new]: [Self; 2]) -> Vec<Self> {
         let fields: [fn(&mut Self) -> &mut bool; 5] = [
             |rules| &mut rules.keeps_files_apart,
             |rules| &mut rules.skips_query,
@@ -41,7 +42,8 @@ impl FormerRules {
         all
     }
 
-    pub(super) fn omits_operations(self) -> bool {
+    /// Returns true if operations may have been skipped.
+    pub fn omits_operations(self) -> bool {
         self.skips_query || self.ignores_sections
     }
 }

@@ -9,13 +9,13 @@ mod report;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use counterpart_check::evolution::judge::{Document, judge, rules};
-use counterpart_check::verdict::{Change, Report};
 use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_diff::evolution::judge::{Document, judge, rules};
+use counterpart_diff::verdict::{Change, Report};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Remainder};
-use counterpart_openapi::{Options, remainder};
+use counterpart_openapi::{FormerRules, Interpretation, Options, remainder};
 
 use cases::Case;
 
@@ -106,7 +106,9 @@ fn ids_match_the_recorded_ones() {
         // `diff` falls back on this reading for a stored ID.
         let [old, new] = [old, new].map(|text| {
             let files = |_: &Path| Ok(text.as_bytes().to_vec());
-            let options = Options { has_former_conventions: true, ..Options::default() };
+            let rules = FormerRules { has_former_conventions: true, ..FormerRules::default() };
+            let options =
+                Options { interpretation: Interpretation::Former(rules), ..Options::default() };
             Loaded::with_options(Path::new("api.yaml"), &files, options).expect("cases are valid")
         });
         for (arrow, report) in [('>', new.changes_since(&old)), ('<', old.changes_since(&new))] {

@@ -1,6 +1,6 @@
 //! Versions that an implementation may still name after a change.
 
-use counterpart_check::evolution::evolution;
+use counterpart_diff::evolution::evolution;
 use counterpart_model::{Contract, Version};
 
 use super::{BASE, Edit, contract, edit};

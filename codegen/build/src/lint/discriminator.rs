@@ -9,8 +9,7 @@ use counterpart_model::{
 };
 
 /// A note on how to get a variant for each code, if error bodies list codes that have none.
-#[must_use]
-pub fn suggestion(contract: &Contract) -> Option<String> {
+pub(crate) fn suggestion(contract: &Contract) -> Option<String> {
     other_property(contract).or_else(|| unusable_property(contract))
 }
 

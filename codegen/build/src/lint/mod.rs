@@ -1,5 +1,7 @@
 //! Warnings about valid contracts that are harder to use than necessary.
 
+pub(crate) mod discriminator;
+
 use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Span, codes};
@@ -8,17 +10,8 @@ use counterpart_model::{
     Type, raised,
 };
 
-/// The warnings about a contract for which a client and a server are generated.
-#[must_use]
-pub fn lint(contract: &Contract) -> Diagnostics {
-    let mut diagnostics = errors_without_codes(contract);
-    diagnostics.extend(undocumented_refusals(contract));
-    diagnostics
-}
-
 /// Reports error responses that callers cannot match on.
-#[must_use]
-pub fn errors_without_codes(contract: &Contract) -> Diagnostics {
+pub(crate) fn errors_without_codes(contract: &Contract) -> Diagnostics {
     // Operations can share a response, which is reported once.
     let mut places: BTreeMap<Span, Vec<&str>> = BTreeMap::new();
     for operation in &contract.operations {
@@ -139,8 +132,10 @@ fn refusal_warnings(contract: &Contract) -> Vec<(Diagnostic, Cause<'_>)> {
 ///
 /// These are 400 and 401 for the requests that the server rejects, 404 for a path with a parameter,
 /// and 304 or 412 for a conditional header.
-#[must_use]
-pub fn missing_statuses(contract: &Contract, operation: &Operation) -> Vec<(u16, &'static str)> {
+pub(crate) fn missing_statuses(
+    contract: &Contract,
+    operation: &Operation,
+) -> Vec<(u16, &'static str)> {
     let unanswered = unanswered_faults(contract, operation);
     let checks =
         CHECKS.iter().filter(|check| check.faults.iter().any(|fault| unanswered.contains(fault)));
@@ -162,7 +157,7 @@ pub fn missing_statuses(contract: &Contract, operation: &Operation) -> Vec<(u16,
 }
 
 /// Reports the operations that switch protocols, since a client can't use the new connection.
-pub fn protocol_switches(contract: &Contract) -> Diagnostics {
+pub(crate) fn protocol_switches(contract: &Contract) -> Diagnostics {
     let mut diagnostics = Diagnostics::default();
     for operation in contract.operations.iter().filter(|one| one.policy.pass_through.is_none()) {
         let mut responses = operation.responses.iter();

@@ -1,8 +1,7 @@
-//! Compares versions of a contract, and checks contracts for mistakes that are not errors.
+//! Compares versions of a contract.
 //!
 //! [`evolution`] finds the changes between two versions and the implementations that they affect.
 //! [`verdict`] judges whom they break, and [`constraints`] whether a keyword became narrower.
-//! [`lint`] has the warnings about a single version, and [`discriminator`] a suggestion.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
@@ -23,7 +22,7 @@
 //! let changed = read_contract(&document.replace("/pets", "/animals"));
 //!
 //! // A published version must not change.
-//! let problem = counterpart_check::evolution::check_version(&changed, &[contract], changed.origin.span);
+//! let problem = counterpart_diff::evolution::check_version(&changed, &[contract], changed.origin.span);
 //! assert!(problem.is_some());
 //! ```
 //!
@@ -31,7 +30,5 @@
 //! `counterpart` or the library `counterpart-build`.
 
 pub mod constraints;
-pub mod discriminator;
 pub mod evolution;
-pub mod lint;
 pub mod verdict;

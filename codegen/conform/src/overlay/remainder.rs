@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use counterpart_model::Status;
 use counterpart_values::fault::{Fault, Rule};
 use counterpart_values::resources::title;
 
@@ -23,7 +24,21 @@ struct Difference {
 impl Remainder {
     /// `deviations` is the number of those that `walk` has found in the body.
     pub(super) fn observe(&mut self, observation: &Observation<'_>, deviations: usize) {
-        let Observation { response, comparison, is_saved, .. } = *observation;
+        let Observation { operation, response, comparison, is_saved, .. } = *observation;
+        let title = title(operation);
+        // HTTP allows this, but a client has no value to return. Declaring 204 alone would turn a
+        // `default` response into an error.
+        let mut successes = operation.responses.iter();
+        let success = successes.find(|one| Some(one.status) == comparison.status);
+        let expects_json = success.is_some_and(|one| {
+            one.status != Status::Exact(204) && one.media.iter().any(|media| media.json().is_some())
+        });
+        if is_saved && response.status == 204 && expects_json {
+            let sentence = format!("{title} needs separate responses for 200 and 204");
+            let difference = Difference { sentence, is_tolerated: false };
+            self.0.insert((title.clone(), String::new()), difference);
+        }
+
         for found in &comparison.mismatches {
             let is_tolerated = match &*found.key {
                 Key::InvalidBody(_, fault) if deviations > 0 && is_walked(&fault.rule) => continue,
@@ -33,9 +48,8 @@ impl Remainder {
                 Key::InvalidText(_) => false,
                 _ => continue,
             };
-            let title = title(observation.operation);
             let sentence = format!("{title}: {}", found.mismatch.message);
-            let key = (title, format!("{} {is_tolerated}", found.mismatch.cause));
+            let key = (title.clone(), format!("{} {is_tolerated}", found.mismatch.cause));
             self.0.entry(key).or_insert(Difference { sentence, is_tolerated });
         }
     }

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::Observation;
 use super::keywords::{
-    flatten, is_true, is_union, property, refuses_null, shares_property, tag_property,
+    flatten, is_true, is_union, property, refuses_null, shares_property, tag_property, types,
 };
 use super::page::PageLists;
 use super::schemas::{Deviations, Kind, MAX_VALUES, Remedy};
@@ -223,10 +223,15 @@ impl<'w> Walk<'_, 'w, '_> {
         for place in wrong {
             let (schema, name) = widened(place);
             let was_union = flatten(source, &[schema], None).into_iter().any(is_union);
+            // Go's tools describe a string of Base64 as an array of integers.
+            let is_bytes = at.value.is_string()
+                && schema.get("items").is_some_and(|item| types(item) == ["integer"]);
             let remedy = match remedy {
-                Remedy::Repair if self.is_page_list(schema) && !was_union => Remedy::Leave(
-                    "it may be a page's list, and an operation loses its pager if that's a union",
-                ),
+                Remedy::Repair if self.is_page_list(schema) && !was_union && !is_bytes => {
+                    Remedy::Leave(
+                        "it may be a page's list, and an operation loses its pager if that's a union",
+                    )
+                }
                 other => other,
             };
             if remedy != Remedy::Repair {

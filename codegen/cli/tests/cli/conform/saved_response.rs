@@ -32,6 +32,11 @@ paths:
     get:
       responses:
         '200': { description: A., content: { application/json: { schema: { properties: { name: {}, path: {}, size: {} } } } } }
+  /blob:
+    get:
+      operationId: blob
+      responses:
+        default: { description: A., content: { application/json: { schema: { properties: { data: { type: array, items: { type: integer } } } } } } }
   /export:
     get:
       operationId: export
@@ -93,6 +98,8 @@ fn repairs_add_up_before_the_crate_lists_the_overlay() {
     let printed = repair(&root, "query", r#"{"data":{"cached":null,"name":"a"}}"#, 0);
     assert!(printed.contains("an envelope") && printed.contains("with null"), "{printed}");
 
+    assert!(repair(&root, "blob", r#"{"data":"AQI="}"#, 0).contains("properties.data"));
+
     let file = b"HTTP/1.1 200 OK\r\nContent-Type: application/zip\r\n\r\nPK\xff";
     assert!(repair(&root, "export", file, 0).contains("application/zip"));
     assert!(repair(&root, "report", file, 0).contains("*/*"));
@@ -129,6 +136,7 @@ fn what_is_not_repaired_is_named() {
         ("query", r#"{"cached":true,"name":"a","links":{"64x64":"b"}}"#, 1, "may be a map"),
         ("query", r#"{"name":"a","path":"b","size":1}"#, 2, "matches GET /file"),
         ("query", "HTTP/1.1 302 Found\nLocation: /query?a=b\n\n", 2, "`curl -iL`"),
+        ("blob", "HTTP/1.1 204 No Content\n\n", 1, "separate responses for 200 and 204"),
         ("query", page, 1, "a web page"),
         ("query", &page.replace("200", "202"), 1, "a web page"),
         ("query", "HTTP/1.1 200 OK\nContent-Type: text/plain\n\ndown", 1, "text/plain"),

@@ -41,11 +41,10 @@ pub struct MovedOperation {
 impl Redirects {
     /// Returns true if the response is an undeclared redirect, which no other module may repair.
     pub(super) fn observe(&mut self, observation: &Observation<'_>) -> bool {
-        let Observation { operation, response, comparison, .. } = *observation;
+        let Observation { operation, response, .. } = *observation;
         let path = self.0.entry(operation.path.text.clone()).or_default();
         path.has_success |= response.status < 300;
-        let is_redirect = matches!(response.status, 301..=303 | 307 | 308)
-            && matches!(comparison.status, None | Some(Status::Default));
+        let is_redirect = is_undeclared_redirect(observation);
 
         // Routers also redirect to tidy up the odd values of test cases, such as `..`.
         if is_redirect && observation.is_first_attempt {
@@ -116,6 +115,11 @@ fn move_path(old: &str, difference: &str, actions: &mut Actions) {
     actions.prepare("$.paths", "The next action fills this path", Change::Update(empty));
     actions.repair(&to, difference, Change::Copy(from.clone()));
     actions.remove(&from, "The previous action has copied this path");
+}
+
+pub(super) fn is_undeclared_redirect(observation: &Observation<'_>) -> bool {
+    matches!(observation.response.status, 301..=303 | 307 | 308)
+        && matches!(observation.comparison.status, None | Some(Status::Default))
 }
 
 fn leads_to_other_spelling(observation: &Observation<'_>) -> bool {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_model::Status;
+use counterpart_model::{Media, Status};
 use counterpart_values::fault::{Fault, Rule};
 use counterpart_values::resources::title;
+use serde_json::Value;
 
 use super::Observation;
 use super::action::Actions;
@@ -24,16 +25,18 @@ struct Difference {
 impl Remainder {
     /// `deviations` is the number of those that `walk` has found in the body.
     pub(super) fn observe(&mut self, observation: &Observation<'_>, deviations: usize) {
-        let Observation { operation, response, comparison, is_saved, .. } = *observation;
+        let Observation { validator, operation, response, comparison, is_saved, .. } = *observation;
         let title = title(operation);
         // HTTP allows this, but a client has no value to return. Declaring 204 alone would turn a
         // `default` response into an error.
         let mut successes = operation.responses.iter();
         let success = successes.find(|one| Some(one.status) == comparison.status);
-        let expects_json = success.is_some_and(|one| {
-            one.status != Status::Exact(204) && one.media.iter().any(|media| media.json().is_some())
-        });
-        if is_saved && response.status == 204 && expects_json {
+        let needs_value =
+            success.filter(|one| one.status != Status::Exact(204)).is_some_and(|one| {
+                let mut types = one.media.iter().filter_map(Media::json);
+                types.any(|ty| validator.check(ty, &Value::Null).is_err())
+            });
+        if is_saved && response.status == 204 && needs_value {
             let sentence = format!("{title} needs separate responses for 200 and 204");
             let difference = Difference { sentence, is_tolerated: false };
             self.0.insert((title.clone(), String::new()), difference);

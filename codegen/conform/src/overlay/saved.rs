@@ -6,7 +6,7 @@ use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 use reqwest::Url;
 
-use super::redirects::other_spelling;
+use super::redirects::{is_undeclared_redirect, other_spelling};
 use super::{Observation, Overlay};
 use crate::client::Response;
 use crate::envelope::count_declared;
@@ -111,12 +111,6 @@ impl Overlay {
     ) -> Result<(), String> {
         let validator = &Validator::new(&contract.types, Side::Response);
         let url = redirected_url(operation, response).unwrap_or_default();
-        if !url.is_empty() && url.ends_with('/') != operation.path.text.ends_with('/') {
-            return Err("the response redirects to the documented path; save the response from \
-                        there, with `curl -iL`"
-                .to_owned());
-        }
-
         let observation = Observation {
             contract,
             validator,
@@ -131,6 +125,13 @@ impl Overlay {
             is_private: &|_| false,
             was_written: &|_| false,
         };
+        let is_to_own_path =
+            !url.is_empty() && url.ends_with('/') != operation.path.text.ends_with('/');
+        if is_to_own_path && is_undeclared_redirect(&observation) {
+            return Err("the response redirects to the documented path; save the response from \
+                        there, with `curl -iL`"
+                .to_owned());
+        }
         if let Some(other) = likelier_operation(&observation) {
             return Err(format!(
                 "the body is missing required properties of {}, and matches {}; select the \
@@ -156,8 +157,12 @@ fn likelier_operation<'o>(observation: &Observation<'o>) -> Option<&'o Operation
     };
     // Without any of its own properties, the body is an envelope, or is refused anyway.
     let own = Some(declared_by(operation)).filter(|count| *count > 0)?;
+    // Writes often return their resource, whatever the document says.
+    let resource =
+        |one: &'o Operation| one.path.text.split('{').next().map(|it| it.trim_suffix('/'));
     contract.operations.iter().find(|other| {
-        declared_by(other) > 2 * own
+        resource(other) != resource(operation)
+            && declared_by(other) > 2 * own
             && !is_incomplete(&compare(contract, validator, other, response))
     })
 }

@@ -33,6 +33,8 @@ pub(super) enum Kind {
     /// A value that the schema's Rust type can't hold.
     Type(Remedy),
     Undeclared(Remedy),
+    /// An object with none of its declared properties, whose names may be data.
+    Unrelated,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,7 +90,7 @@ impl Deviations {
 
         for (schema, kind, deviation) in unions.into_iter().chain(others) {
             let texts = self.remaining_texts(schema, kind, deviation);
-            if texts.is_empty() && kind != Kind::Null {
+            if texts.is_empty() && !matches!(kind, Kind::Null | Kind::Unrelated) {
                 continue;
             }
             let difference = format!("{} responds {}", deviation.operation, kind.phrase(&texts));
@@ -105,6 +107,12 @@ impl Deviations {
                     let target = required_target(schema, &texts, actions);
                     actions.repair(&target, &difference, Change::Remove);
                 }
+                // A type that requests use keeps undeclared properties.
+                Kind::Unrelated if usage.in_requests.contains(&schema) => {}
+                Kind::Unrelated => repair.omit(
+                    "it may be a map, whose entries `additionalProperties: true` would keep",
+                    actions,
+                ),
                 Kind::Null if actions.is_moved(schema) => {}
                 Kind::Null => allow_null(source, schema, &difference, actions),
                 Kind::Type(Remedy::Repair) => {
@@ -146,6 +154,7 @@ impl Kind {
         match self {
             Self::Values => "with values that aren't in the enum".to_owned(),
             Self::Missing => format!("without {}", listed(texts)),
+            Self::Unrelated => "with an object that has none of its declared properties".to_owned(),
             Self::Null => "with null".to_owned(),
             Self::Type(_) => format!("with a value of type {}", listed(texts)),
             Self::Undeclared(Remedy::Repair) => "with undeclared properties".to_owned(),

@@ -22,7 +22,6 @@ use super::walk::{Position, Walk};
 pub(super) const MAX_NAMES: usize = 128;
 
 const RESPELLED: &str = "it declares another spelling, whose field would be renamed";
-const LIKELY_MAP: &str = "it may be a map, whose entries `additionalProperties: true` would keep";
 
 /// The schema that gets an object's new properties: the most specific one that generates a struct.
 /// Returns `None` for a map, and if the variant of a union is uncertain.
@@ -64,8 +63,7 @@ pub(super) fn find<'v, 'w>(
         undeclared.partition(|(name, value)| is_data(name, value, observation));
     // An object without any declared property is a map too, or something else altogether.
     if data.len() >= named.len() || !shares_property(parts, at.value) {
-        let dropped = data.into_iter().chain(named).filter(|_| observation.is_saved);
-        return dropped.map(|(name, _)| (name.as_str(), Remedy::Leave(LIKELY_MAP))).collect();
+        return Vec::new();
     }
 
     // A server may store the names that the run makes up.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use counterpart::client::reports_failure;
+use counterpart_core::formats::base64::is_base64;
 use counterpart_document::load::Node;
 use serde_json::{Map, Value};
 
@@ -169,7 +170,7 @@ impl<'w> Walk<'_, 'w, '_> {
     }
 
     fn note(&mut self, schema: Node<'w>, kind: Kind) -> &mut BTreeSet<String> {
-        self.count += usize::from(!matches!(kind, Kind::Undeclared(_)));
+        self.count += usize::from(!matches!(kind, Kind::Undeclared(_) | Kind::Unrelated));
         self.found.note(schema, kind, self.observation.operation)
     }
 
@@ -224,8 +225,9 @@ impl<'w> Walk<'_, 'w, '_> {
             let (schema, name) = widened(place);
             let was_union = flatten(source, &[schema], None).into_iter().any(is_union);
             // Go's tools describe a string of Base64 as an array of integers.
-            let is_bytes = at.value.is_string()
-                && schema.get("items").is_some_and(|item| types(item) == ["integer"]);
+            let is_bytes =
+                at.value.as_str().is_some_and(|text| !text.is_empty() && is_base64(text))
+                    && schema.get("items").is_some_and(|item| types(item) == ["integer"]);
             let remedy = match remedy {
                 Remedy::Repair if self.is_page_list(schema) && !was_union && !is_bytes => {
                     Remedy::Leave(
@@ -258,6 +260,11 @@ impl<'w> Walk<'_, 'w, '_> {
 
     fn note_undeclared(&mut self, parts: &[Node<'w>], at: Position<'_>) {
         let Some(holder) = undeclared::holder(self.source, parts, at.value) else { return };
+        let is_filled = at.value.as_object().is_some_and(|members| !members.is_empty());
+        let is_saved_success = self.observation.is_saved && self.observation.response.status < 300;
+        if is_saved_success && is_filled && !shares_property(parts, at.value) {
+            self.note(holder, Kind::Unrelated);
+        }
         for (name, remedy) in undeclared::find(self, parts, at) {
             let names = self.note(holder, Kind::Undeclared(remedy));
             if names.len() <= undeclared::MAX_NAMES {

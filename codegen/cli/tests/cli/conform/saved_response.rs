@@ -36,7 +36,7 @@ paths:
     get:
       operationId: blob
       responses:
-        default: { description: A., content: { application/json: { schema: { properties: { data: { type: array, items: { type: integer } } } } } } }
+        default: { description: A., content: { application/json: { schema: { type: object, properties: { data: { type: array, items: { type: integer } } } } } } }
   /export:
     get:
       operationId: export
@@ -115,6 +115,14 @@ fn repairs_add_up_before_the_crate_lists_the_overlay() {
     run(&root, "generate --output api --overlay observed.yaml", 0);
     let document = fs::read_to_string(root.join("api/openapi.json")).unwrap();
     assert!(["application/zip", "*/*", "\"data\""].iter().all(|part| document.contains(part)));
+}
+
+#[test]
+fn a_location_or_an_odd_name_is_no_mistake() {
+    let body = r#"{"cached":null,"name":"a","@odata.context":"b"}"#;
+    let saved =
+        format!("HTTP/1.1 200 OK\nContent-Type: application/json\nLocation: /query\n\n{body}");
+    assert!(repair(&client("harmless"), "query", saved, 0).contains("with null"));
 }
 
 #[test]

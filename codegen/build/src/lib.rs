@@ -64,8 +64,8 @@
 // 1. `read/` loads the files and lowers them to a model, with one file per language. Then
 //    `versions/history.rs` reads the published versions in the same way, keeps their Rust names,
 //    and compares them with it.
-// 2. `generate/` runs `lint/` on the model, calls its emitter, and completes `Cargo.toml`. `product.rs` hands
-//    the result to the caller.
+// 2. `generate/` runs `lint/` on the model, calls its emitter, and completes `Cargo.toml`.
+//    `product.rs` hands the result to the caller.
 // 3. `write/` puts the files on disk. `build_script.rs` calls it for modules in `OUT_DIR`, and
 //    `workspace.rs` or the CLI for crates. For crates only, `runtime_pin/` checks the runtime
 //    before step 1, and `drift/` lists the changes since the previous run before this step.

@@ -79,7 +79,7 @@ impl Needs {
         let has_rest = generation.grpc_contract().is_some_and(serves_rest);
 
         // A TLS library takes half of the first build, and a server's own tests don't need it.
-        let is_plain = has_server && !generation.product().contract.iter().any(needs_https);
+        let is_plain = has_server && !generation.product().contract.iter().any(needs_reqwest);
         let transport = if is_plain { PLAIN_HTTP } else { "reqwest" };
         let wanted: &[(&str, bool)] = match generation.language() {
             Language::OpenApi => {
@@ -145,12 +145,13 @@ impl Needs {
     }
 }
 
-/// Returns true if a document has an `https` URL to call, or webhooks, whose URLs usually do.
-fn needs_https(contract: &Contract) -> bool {
+/// Returns true if a document has an `https` URL, an OAuth 2.0 login, which only reqwest makes, or
+/// webhooks, whose URLs usually have `https`.
+fn needs_reqwest(contract: &Contract) -> bool {
     let servers = contract.operations.iter().flat_map(|operation| &operation.servers);
-    let servers = servers.chain(&contract.servers).map(Server::default_url);
-    let flows = contract.schemes.iter().map(|scheme| &scheme.flows);
-    let logins = flows.flat_map(|flows| [&flows.token_url, &flows.refresh_url]).flatten().cloned();
-    !contract.webhooks.operations.is_empty()
-        || servers.chain(logins).any(|url| url.to_lowercase().starts_with("https:"))
+    let mut urls = servers.chain(&contract.servers).map(Server::default_url);
+    let mut flows = contract.schemes.iter().map(|scheme| &scheme.flows);
+    urls.any(|url| url.to_lowercase().starts_with("https:"))
+        || flows.any(|flows| flows.token_url.is_some() || flows.refresh_url.is_some())
+        || !contract.webhooks.operations.is_empty()
 }

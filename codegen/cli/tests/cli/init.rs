@@ -69,7 +69,7 @@ pub(crate) fn files(folder: &Path) -> BTreeMap<PathBuf, String> {
 #[test]
 fn a_server_only_gets_a_tls_library_if_its_document_needs_one() {
     let login = "  securitySchemes:
-    login: { type: oauth2, flows: { clientCredentials: { tokenUrl: 'https://id.example', scopes: {} } } }";
+    login: { type: oauth2, flows: { clientCredentials: { tokenUrl: /token, scopes: {} } } }";
     let webhook = "webhooks: { born: { post: { responses: { '204': { description: A. } } } } }";
     for (addition, transport) in [
         ("servers: [{ url: 'http://localhost' }]", "plain-http"),

@@ -61,7 +61,7 @@ pub enum Purpose {
 pub enum Interpretation {
     #[default]
     Current,
-    /// The literal one of a progenitor-style client.
+    /// The literal reading that a progenitor-style client needs.
     ///
     /// Nonnegative integers are unsigned, and decimals are `f64`. Conventions aren't interpreted,
     /// such as those of FastAPI, ASP.NET, `AutoRest` and grpc-gateway, and likely mistakes aren't
@@ -69,7 +69,7 @@ pub enum Interpretation {
     /// kept apart, `QUERY` operations and webhooks are skipped, and recursive inline schemas are
     /// unrolled.
     Progenitor,
-    /// That of a 0.1 release, which gives the IDs in stored accept files.
+    /// The current rules, except for any of these, which give the IDs in stored accept files.
     Former(FormerRules),
 }
 

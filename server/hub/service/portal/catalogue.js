@@ -1,7 +1,7 @@
 // The cards of the providers, with the actions that the user may take.
 
 import { askForClaims, askToDisable, claimName } from "/portal/dialogs.js";
-import { attempt, byId, element, update } from "/portal/dom.js";
+import { attempt, byId, element, reviseError, update } from "/portal/dom.js";
 import { loadKinds } from "/portal/kubectl.js";
 import { providersPath, request, session } from "/portal/session.js";
 import { selectedWorkspace } from "/portal/workspaces.js";
@@ -19,6 +19,8 @@ let catalogue = null;
 // Providers for which a request is running.
 const busy = new Set();
 const brokenIcons = new Set();
+// The changes without a known outcome, by their tasks. Each has its provider's `name`, `isDone` and the `failure`.
+const doubts = new Map();
 
 // `change`: the user has changed the workspace's providers.
 export const catalogueEvents = new EventTarget();
@@ -51,7 +53,15 @@ export async function loadCatalogue() {
 export function showCatalogue(next) {
   catalogue = next;
   render();
+  if (!catalogue) return;
+  // A change can still take effect after its request has failed, so each catalog is checked.
+  for (const [task, { name, isDone, failure }] of doubts) {
+    if (task === taskOf(name)) reviseError(isDone(find(name)?.binding) ? null : failure, task);
+  }
 }
+
+const describePlace = ({ org, workspace }) => `${org} / ${workspace}`;
+const taskOf = (name, place = selectedWorkspace()) => `change ${name} in ${describePlace(place)}`;
 
 const categoryOf = (provider) => provider.category || "Other";
 const categories = () => [...new Set(catalogue?.providers.map(categoryOf))];
@@ -127,7 +137,10 @@ const canChange = ({ mayChange, binding, permissionClaims }) => mayChange && bin
 function buttons(provider) {
   const { name, binding, mayDisable } = provider;
   const button = (text, className, action, properties) => {
-    const onclick = () => attempt(`change ${name}`, () => action(find(name)));
+    const onclick = () => {
+      doubts.delete(taskOf(name));
+      attempt(taskOf(name), () => action(find(name)));
+    };
     return element("button", { className, disabled: busy.has(name), onclick, ...properties }, text);
   };
   const blocked = missingFor(provider).length > 0 && { className: "enable blocked", disabled: true };
@@ -142,19 +155,22 @@ function buttons(provider) {
 // Enables a provider, or changes its permissions.
 async function enable(provider, notice) {
   const { name, displayName, binding } = provider;
-  const path = providersPath(selectedWorkspace(), `${name}/enable`);
+  const place = selectedWorkspace();
+  const path = providersPath(place, `${name}/enable`);
   const reason = obstacle(provider, { missing: missingFor(provider) });
   if (reason) throw new Error(reason);
   const isStillHere = rememberPlace();
   // The decision does not depend on the kinds, so it can do without them.
   const kinds = binding ? [] : await whileBusy(provider, () => loadKinds(provider).catch(() => []));
   if (!isStillHere()) return;
-  const acceptedClaims = await askForClaims(provider, kinds, notice);
+  const acceptedClaims = await askForClaims(provider, place, kinds, notice);
   if (!acceptedClaims) return;
 
-  const failure = binding ? `Couldn't save the permissions for ${displayName}.` : `Couldn't enable ${displayName}.`;
+  const names = (claims) => claims.map(claimName).sort().join();
+  const isDone = (own) => own && own.state !== "disabling" && !own.undecidedClaims.length && names(own.acceptedClaims) === names(acceptedClaims);
+  const action = binding ? `save the permissions for ${displayName}` : `enable ${displayName}`;
   try {
-    await change(provider, failure, () => request("POST", path, { body: { acceptedClaims }, headers: reviewHeader(provider) }));
+    await change(provider, { place, action, isDone }, () => request("POST", path, { body: { acceptedClaims }, headers: reviewHeader(provider) }));
   } catch (error) {
     if (error.cause?.problem?.code !== "claims_changed" || !isStillHere()) throw error;
     const next = await whileBusy(provider, () => loadCatalogue().catch(() => null));
@@ -186,14 +202,14 @@ async function disable(provider) {
   const isStillHere = rememberPlace();
   // A provider that is broken must stay removable, so the question can do without the numbers.
   const count = () => whileBusy(provider, () => countObjects(provider, place).catch(() => null));
-  const failure = `Couldn't disable ${provider.displayName}.`;
+  const goal = { place, action: `disable ${provider.displayName}`, isDone: (own) => !own || own.state === "disabling" };
 
   let shown = await count();
   let notice = null;
   while (isStillHere() && await askToDisable(provider, place, shown, notice)) {
     const current = await count();
-    if (isWithin(current, shown)) return change(provider, failure, () => request("POST", providersPath(place, `${provider.name}/disable`)));
-    if (!isStillHere()) throw new Error(`${failure} Its objects changed while the dialog was open.`);
+    if (isWithin(current, shown)) return change(provider, goal, () => request("POST", providersPath(place, `${provider.name}/disable`)));
+    if (!isStillHere()) throw new Error(`Couldn't ${goal.action} in ${describePlace(place)}. Its objects changed while the dialog was open.`);
     shown = current;
     notice = "Nothing was deleted, because counting the objects again gave a different result. Please review it again.";
   }
@@ -225,14 +241,19 @@ function obstacle({ displayName }, { missing, dependents }) {
   return null;
 }
 
-// Sends a request that changes the workspace. If it fails, the error's message begins with `failure`.
-async function change(provider, failure, send) {
+// Sends a request that changes the workspace `place`. `isDone` tells from the provider's binding whether it has succeeded.
+async function change(provider, { place, action, isDone }, send) {
   try {
     await whileBusy(provider, send);
   } catch (cause) {
     if (cause.name === "AbortError") throw cause;
+    const subject = `${action} in ${describePlace(place)}`;
     // Another user may have changed the workspace since the catalogue was loaded.
-    throw new Error(obstacle(provider, cause.problem ?? {}) ?? `${failure} ${cause.message}`, { cause });
+    const failure = `Couldn't ${subject}. ${obstacle(provider, cause.problem ?? {}) ?? cause.message}`;
+    if (cause.status >= 400 && cause.status < 500) throw new Error(failure, { cause });
+
+    doubts.set(taskOf(provider.name, place), { name: provider.name, isDone, failure });
+    throw new Error(`The request to ${subject} may or may not have succeeded. ${cause.message}`, { cause });
   } finally {
     catalogueEvents.dispatchEvent(new Event("change"));
   }

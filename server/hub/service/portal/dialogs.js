@@ -9,7 +9,7 @@ const SETTLING_MS = 600;
 export const claimName = ({ group, resource }) => (group ? `${resource}.${group}` : resource);
 
 // Returns the accepted claims, or `null` if the user cancels. `notice` says why the user is asked again.
-export async function askForClaims({ displayName, permissionClaims: claims, binding }, kinds, notice) {
+export async function askForClaims({ displayName, permissionClaims: claims, binding }, { org, workspace }, kinds, notice) {
   const rows = claims.map((claim) => claimRow(claim, binding));
   const details = [
     kinds.length && element("p", {}, `Adds these resource kinds: ${kinds.join(", ")}`),
@@ -18,8 +18,9 @@ export async function askForClaims({ displayName, permissionClaims: claims, bind
       element("legend", {}, "It also requests the following permissions, and some features may not work without them. Select the ones you want to grant."),
       ...rows),
   ];
-  const [question, textContent] = binding ? [`Permissions for ${displayName}`, "Save"] : [`Enable ${displayName}?`, "Enable"];
-  if (!await confirmed({ question, notice, details }, { textContent, className: "primary" })) return null;
+  const subject = `${displayName} in ${org} / ${workspace}`;
+  const [question, textContent] = binding ? [`Permissions for ${subject}`, "Save"] : [`Enable ${subject}?`, "Enable"];
+  if (!await confirmed({ question, notice, details }, { textContent, className: "primary", autofocus: true })) return null;
   return claims.filter((_, index) => rows[index].control.checked).map(({ group, resource }) => ({ group, resource }));
 }
 
@@ -50,7 +51,9 @@ export function askToDisable({ displayName }, { org, workspace }, counts, notice
   const warning = element("p", { className: "bad" },
     `All of this provider's objects in ${org} / ${workspace} will be deleted. Re-enabling the provider won't restore them.`);
   const details = [warning, ...describeCounts(counts)];
-  return confirmed({ question: `Disable ${displayName}?`, notice, details }, { textContent: "Disable and delete", className: "danger" });
+  // Enter never deletes. With a keyboard, Space presses the button.
+  const onkeydown = (event) => event.key !== "Enter";
+  return confirmed({ question: `Disable ${displayName}?`, notice, details }, { textContent: "Disable and delete", className: "danger", onkeydown });
 }
 
 function describeCounts(counts) {
@@ -85,8 +88,11 @@ function confirmed({ question, notice, details }, button) {
       notice && element("p", { id: "notice", className: "warn", role: "alert" }, notice),
       ...details,
       element("footer", {},
-        element("button", { id: "cancel", value: "", autofocus: true }, "Cancel"),
+        // Enter in a field presses the form's first submit button, which must not be this one.
+        element("button", { id: "cancel", type: "button", autofocus: !button.autofocus, onclick: () => dialog.close() }, "Cancel"),
         element("button", { id: "confirm", value: "yes", ...button }))));
+  // The key that has opened the dialog must not answer it too, if it's held down.
+  dialog.onkeydown = (event) => !(event.repeat && event.key === "Enter");
   ignoreEarlyTaps(dialog);
   document.body.append(dialog);
   dialog.showModal();

@@ -30,6 +30,13 @@ export function showError(text, task) {
   renderErrors();
 }
 
+// Replaces the message of a task, or removes it if `text` is null. One that the user has dismissed stays away.
+export function reviseError(text, task) {
+  if (errors.has(task) && text) errors.set(task, text);
+  else errors.delete(task);
+  renderErrors();
+}
+
 export function clearErrors() {
   errors.clear();
   renderErrors();

@@ -1,7 +1,7 @@
 // The pages of providers: their links, and the frame that shows one.
 
 import { attempt, byId, element, update } from "/portal/dom.js";
-import { providersPath, request } from "/portal/session.js";
+import { TIMEOUT_MS, providersPath, request } from "/portal/session.js";
 import { selectedWorkspace } from "/portal/workspaces.js";
 
 const RETRY_MS = 5000;
@@ -66,7 +66,7 @@ async function showPage({ url }, provider) {
 
 // A frame doesn't reveal the status of its response, and would show the hub's problem as raw JSON.
 async function isReachable(url) {
-  const response = await fetch(url, { redirect: "manual" }).catch(() => null);
+  const response = await fetch(url, { redirect: "manual", signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => null);
   response?.body?.cancel();
   return response !== null && ![502, 503, 504].includes(response.status);
 }

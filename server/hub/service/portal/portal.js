@@ -101,6 +101,8 @@ sessionEvents.addEventListener("change", () => {
   route();
 });
 workspaceEvents.addEventListener("change", navigate);
+// The errors stay, since one may say why a link has led elsewhere.
+workspaceEvents.addEventListener("default", route);
 catalogueEvents.addEventListener("change", refresh);
 addEventListener("popstate", navigate);
 byId("dismiss").onclick = clearErrors;

@@ -4,6 +4,8 @@
 // `refreshToken`. It lasts as long as the tab, or until the user signs out in any tab.
 
 const RENEWAL_PAUSE_MS = 10_000;
+// Longer than the hub's own default, so that its error arrives first. A request without a limit could stop all later polls.
+export const TIMEOUT_MS = 45_000;
 
 export let session = null;
 
@@ -47,7 +49,7 @@ export function fromIssuer({ token, expiresIn, refreshToken, user }) {
 export async function send(method, path, { token, body, headers: extra } = {}) {
   const headers = { ...extra, ...token && { "Authorization": `Bearer ${token}` }, ...body && { "Content-Type": "application/json" } };
   for (let count = 1; ; count++) {
-    const response = await fetch(path, { method, headers, body: JSON.stringify(body) }).catch(() => {
+    const response = await fetch(path, { method, headers, body: JSON.stringify(body), signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => {
       throw new Error("Couldn't reach the hub.");
     });
     // A proxy in front of the hub may respond with something other than JSON.

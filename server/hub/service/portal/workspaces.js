@@ -11,7 +11,7 @@ let listings = 0;
 let lookups = 0;
 let choices = 0;
 
-// `change`: the user has chosen a workspace.
+// `change`: the user has chosen a workspace. `default`: their only one was chosen for them.
 export const workspaceEvents = new EventTarget();
 
 // The `org` and `workspace` in the address, or `null`.
@@ -58,7 +58,7 @@ export function showWorkspaces() {
     });
     // With one workspace there is nothing to choose, unless the user has asked for the list or entered a name.
     if (list?.complete && list.items.length === 1 && location.hash !== "#/workspaces" && choices === before) {
-      await enter({ org: list.items[0].org, workspace: list.items[0].name });
+      await enter({ org: list.items[0].org, workspace: list.items[0].name }, "default");
     }
   });
 }
@@ -94,14 +94,14 @@ export function cancelChoice() {
 }
 
 // The workspace only changes when the hub has accepted it, and the user hasn't chosen anything else since.
-async function enter(place) {
+async function enter(place, event = "change") {
   const own = ++choices;
   const failure = await request("GET", providersPath(place, "enabled")).then(() => null, (error) => error);
   if (own !== choices) throw new DOMException("The choice is out of date.", "AbortError");
   if (failure) throw failure;
   if (location.hash === "#/workspaces") history.pushState(null, "", workspaceAddress(place));
   else history.replaceState(null, "", workspaceAddress(place) + location.hash);
-  workspaceEvents.dispatchEvent(new Event("change"));
+  workspaceEvents.dispatchEvent(new Event(event));
 }
 
 onSubmit(document.querySelector("#by-name form"), "workspaces", ({ org, workspace }) =>

@@ -50,7 +50,7 @@ impl ServerHandler for Tools {
                 let spec = serde_json::from_value(request.arguments.unwrap_or_default().into());
                 let spec =
                     spec.map_err(|error| ErrorData::invalid_params(error.to_string(), None))?;
-                create_greeting(&self.0, spec)
+                create_greeting(&self.0, None, spec)
                     .await
                     .map(|greeting| format!("created {}", greeting.name_any()))
             }

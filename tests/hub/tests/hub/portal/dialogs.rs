@@ -1,7 +1,7 @@
 //! The buttons on a provider's card, and their dialogs.
 
 use super::shop::{Shop, control_network};
-use super::{TICKED, declare_claims};
+use super::{ENTER, TICKED, declare_claims};
 use crate::sdk::SHOP;
 use counterpart_hub_tests::eventually;
 use serde_json::{Value, json};
@@ -51,7 +51,7 @@ async fn an_outdated_dialog_grants_nothing_and_asks_again() {
     .await;
     browser.click("#confirm").await;
     browser.sees("#notice", "Sales Reports was disabled").await;
-    browser.sees("dialog", "Enable Sales Reports?").await;
+    browser.sees("dialog", "Enable Sales Reports in acme / shop?").await;
     assert_eq!(shop.granted().await, Value::Null);
 
     // With the polls held, only the hub can notice the new verbs.
@@ -123,24 +123,67 @@ async fn a_failed_save_stays_visible_after_the_next_poll() {
         browser.holds(&format!("document.querySelector('#error').textContent == {text:?}")).await;
     };
 
-    for (button, failure) in [
-        (".enable", "Couldn't enable Sales Reports."),
-        (".permissions", "Couldn't save the permissions for Sales Reports."),
-    ] {
-        let message = format!("{failure} Couldn't reach the hub.");
+    for (button, action) in [(".enable", "enable"), (".permissions", "save the permissions for")] {
+        let subject = format!("{action} Sales Reports in acme / shop");
+        let cause = "Couldn't reach the hub.";
         browser.click(&format!("#provider-reports {button}")).await;
         browser.click("dialog [value=configmaps]").await;
         browser.value("network.fail(/./)").await;
         browser.click("#confirm").await;
-        shows_only(&message).await;
+        let doubt = format!("The request to {subject} may or may not have succeeded. {cause}");
+        browser.sees("#error", &doubt).await;
         browser.screenshot("errors").await;
         browser.value("network.awaitNext(/GET .api.providers$/)").await;
-        shows_only(&message).await;
+        shows_only(&format!("Couldn't {subject}. {cause}")).await;
 
         browser.click(&format!("#provider-reports {button}")).await;
         browser.click("#confirm").await;
         shows_only("").await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_save_whose_response_is_lost_is_confirmed_by_the_catalog() {
+    let Some(shop) = Shop::open().await else { return };
+    let browser = &shop.browser;
+    shop.accept(&[]).await;
+    shop.sign_in("ada").await;
+    control_network(browser).await;
+
+    browser.click("#provider-reports .permissions").await;
+    browser.click("dialog [value=configmaps]").await;
+    browser.value("network.drop(/./)").await;
+    browser.click("#confirm").await;
+    browser.sees("#error", "may or may not have succeeded").await;
+    browser.value("network.restore()").await;
+    browser.holds("document.querySelector('#error').textContent == ''").await;
+    assert_eq!(shop.granted().await[0]["resource"], "configmaps");
+
+    // A poll that never gets a response doesn't stop the later ones.
+    browser.value("network.hang(/GET .api.providers$/)").await;
+    browser.sees("#error", "Couldn't reach the hub.").await;
+    shop.accept(&[]).await;
+    browser.sees("#provider-reports", "No access to configmaps").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn enter_saves_permissions_and_never_deletes() {
+    let Some(shop) = Shop::open().await else { return };
+    let browser = &shop.browser;
+    shop.accept(&["configmaps"]).await;
+    shop.sign_in("ada").await;
+
+    browser.click("#provider-reports .permissions").await;
+    browser.click("dialog [value=configmaps]").await;
+    browser.type_into("dialog [value=configmaps]", ENTER).await;
+    browser.sees("#provider-reports", "No access to configmaps").await;
+
+    browser.click("#provider-reports .disable").await;
+    browser.type_into("#confirm", ENTER).await;
+    assert_eq!(browser.value("document.querySelector('dialog')?.open").await, true);
+    browser.type_into("#cancel", ENTER).await;
+    browser.holds("!document.querySelector('dialog')?.open").await;
+    assert_eq!(shop.granted().await, json!([]));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -106,3 +106,19 @@ async fn names_ignore_case_and_the_next_user_finds_empty_fields() {
     let typed = "[...document.querySelectorAll('input')].map(input => input.value).join('')";
     assert_eq!(browser.value(typed).await, "");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_reason_for_a_failed_link_stays_when_the_only_workspace_opens() {
+    let Some(shop) = Shop::open().await else { return };
+    let Shop { browser, world, .. } = &shop;
+    shop.sign_in("ada").await;
+
+    for (link, reason) in [
+        (format!("#token={}&org=acme&workspace=vault", token("ada")), "Not a member"),
+        ("#token=expired".to_owned(), "Your token is invalid"),
+    ] {
+        browser.open(&format!("{}/{link}", world.url)).await;
+        browser.sees("#summary", "0 of 1 enabled").await;
+        browser.sees("#error", reason).await;
+    }
+}

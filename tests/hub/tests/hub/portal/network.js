@@ -9,7 +9,7 @@ window.network = (() => {
     const line = `${options?.method ?? "GET"} ${path}`;
     sent.push(line);
     const send = () => real(path, options);
-    return trouble?.pattern.test(line) ? trouble.respond(send) : send();
+    return trouble?.pattern.test(line) ? trouble.respond(send, options) : send();
   };
 
   // The body is read in advance, so that the page handles a released response within one task.
@@ -29,6 +29,24 @@ window.network = (() => {
     },
     fail(pattern) {
       trouble = { pattern, respond: () => Promise.reject(new TypeError("Failed to fetch")) };
+    },
+    // The request takes effect, but its response is lost.
+    drop(pattern) {
+      trouble = { pattern, respond: (send) => send().then(() => Promise.reject(new TypeError("Failed to fetch"))) };
+    },
+    // The next such request gets no response, and its time limit passes at once.
+    hang(pattern) {
+      const timeout = AbortSignal.timeout;
+      AbortSignal.timeout = (delay) => Object.assign(timeout.call(AbortSignal, delay), { isLimit: true });
+      const respond = (_, { signal }) => {
+        trouble = null;
+        return signal?.isLimit ? Promise.reject(new DOMException("Timed out", "TimeoutError")) : new Promise(() => {});
+      };
+      trouble = { pattern, respond };
+    },
+    respond(pattern, status, problem) {
+      const headers = { "Content-Type": "application/problem+json" };
+      trouble = { pattern, respond: async () => new Response(JSON.stringify(problem), { status, headers }) };
     },
     // Ends the trouble, and waits until the page has handled the responses that were held.
     async restore() {

@@ -38,7 +38,7 @@ async fn the_quickstart_page_copes_with_a_slow_and_failing_network() {
     polls_keep_the_selection(browser).await;
 
     browser.type_into("input", &format!("   {ENTER}")).await;
-    assert_eq!(browser.value("network.count(/POST/)").await, 3, "spaces aren't a name");
+    assert_eq!(browser.value("network.count(/POST/)").await, 5, "spaces aren't a name");
     let list = format!("/clusters/{cluster}/apis/{GROUP}/v1alpha1/greetings");
     assert_eq!(world.admin.names(&list).await.len(), 2);
 }
@@ -62,7 +62,17 @@ async fn an_error_lasts_until_its_request_succeeds(browser: &Browser) {
     browser.screenshot("page-errors").await;
     browser.value("network.restore()").await;
     browser.holds("document.querySelector('#load-error').textContent == ''").await;
-    browser.sees("#save-error", "Couldn't greet Alan: Failed to fetch").await;
+    browser.sees("#save-error", "Alan may or may not have been greeted").await;
+
+    browser.value("network.respond(/POST/, 403, { detail: 'Not today.' })").await;
+    browser.click("button").await;
+    browser.sees("#save-error", "Couldn't greet Alan: Not today.").await;
+
+    // This one is stored, so the last attempt must not store another.
+    browser.value("network.drop(/POST/)").await;
+    browser.click("button").await;
+    browser.sees("#save-error", "Alan may or may not have been greeted").await;
+    browser.value("network.restore()").await;
 
     browser.click("button").await;
     browser.sees("ul", "Hello, Alan!").await;

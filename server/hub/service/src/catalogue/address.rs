@@ -1,5 +1,6 @@
 //! Addresses of providers, to which the hub sends requests.
 
+use counterpart_core::formats::ip_address::is_loopback;
 use counterpart_core::guards::dot_segments::DotSegment;
 use http::Uri;
 use http::uri::{Authority, PathAndQuery, Scheme};
@@ -108,9 +109,16 @@ impl Address {
     pub(crate) fn is_at(&self, other: &Authority) -> bool {
         let default = if self.scheme == Scheme::HTTPS { 443 } else { 80 };
         let port = |authority: &Authority| authority.port_u16().unwrap_or(default);
-        other.host().eq_ignore_ascii_case(self.authority.host())
+        canonical_host(other) == canonical_host(&self.authority)
             && port(other) == port(&self.authority)
     }
+}
+
+/// One spelling for all loopback names, and for a Kubernetes service's short and full names.
+fn canonical_host(authority: &Authority) -> String {
+    let host = authority.host().to_ascii_lowercase();
+    let host = host.trim_end_matches('.').trim_end_matches(".cluster.local");
+    if is_loopback(host) { "localhost" } else { host }.to_owned()
 }
 
 impl std::fmt::Display for Address {

@@ -86,6 +86,23 @@ mod tests {
     }
 
     #[test]
+    fn two_spellings_of_a_host_share_its_address() {
+        let hosts = ["localhost", "127.0.0.1", "::1", "*.svc", "*.svc.cluster.local"];
+        let policy = AddressPolicy::new(hosts.map(str::to_owned));
+        for (page, backend, is_shared) in [
+            ("localhost", "127.0.0.1", true),
+            ("[::1]", "LOCALHOST", true),
+            ("a.b.svc", "a.b.svc.cluster.local", true),
+            ("a.b.svc.cluster.local", "a.b.svc", true),
+            ("a.b.svc", "c.b.svc.cluster.local", false),
+        ] {
+            let file = format!("http://{page}:81/api/export.csv").parse().unwrap();
+            let address = policy.parse(&format!("http://{backend}:81")).unwrap();
+            assert_eq!(may_be_fetched(&file, &address, ""), !is_shared, "{page} {backend}");
+        }
+    }
+
+    #[test]
     fn files_outside_of_the_backend_are_not_restricted() {
         check("http://localhost:81", &["/data.json", "/a;b.json"], &[]);
 

@@ -22,7 +22,7 @@ use crate::document::Document;
 use crate::gaps::{Gap, is_mocked};
 use crate::handler::MockHandler;
 use crate::hints;
-use crate::pages::Pages;
+use crate::pages::{Pages, restore_credentials};
 use crate::prefer::{Preferences, without_preferences};
 use crate::state::Store;
 use crate::statics::lock;
@@ -231,6 +231,7 @@ impl Mock {
             return StatusCode::NO_CONTENT.into_response();
         }
 
+        restore_credentials(&self.document.contract, request.headers_mut());
         let preferences = Preferences::of(request.headers(), &sent);
         let host =
             authority(&request).map_or_else(|| "localhost".to_owned(), |own| own.to_string());

@@ -7,9 +7,9 @@ use axum::response::{IntoResponse, Redirect};
 use counterpart::server::ViewerFile;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Format, parse};
-use counterpart_model::{Contract, Literal};
-use http::header::{CACHE_CONTROL, CONTENT_TYPE};
-use http::{Method, Response};
+use counterpart_model::{ApiKeyPlace, Contract, Literal, SchemeKind};
+use http::header::{AUTHORIZATION, CACHE_CONTROL, CONTENT_TYPE, COOKIE, HeaderName};
+use http::{HeaderMap, HeaderValue, Method, Response};
 
 use crate::document::Document;
 
@@ -69,6 +69,61 @@ fn is_page(path: &str) -> bool {
     ["/openapi.json", "/docs/"].contains(&path) || ViewerFile::find(path).is_some()
 }
 
+/// Turns the headers that [stand in](stand_in) for credentials into those credentials.
+pub(crate) fn restore_credentials(contract: &Contract, headers: &mut HeaderMap) {
+    for (index, scheme) in contract.schemes.iter().enumerate() {
+        if let Some((name, prefix)) = unsendable(&scheme.kind)
+            && let Some(value) = headers.remove(stand_in(index))
+            && let Ok(value) = HeaderValue::try_from([prefix.as_bytes(), value.as_bytes()].concat())
+        {
+            headers.append(name, value);
+        }
+    }
+}
+
+/// The header and the start of its value, for a credential that the viewer can't send.
+fn unsendable(kind: &SchemeKind) -> Option<(HeaderName, String)> {
+    match kind {
+        SchemeKind::Http(scheme) => Some((AUTHORIZATION, format!("{scheme} "))),
+        SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => Some((COOKIE, format!("{name}="))),
+        SchemeKind::ApiKey(ApiKeyPlace::Header, name) if COOKIE == **name => {
+            Some((COOKIE, String::new()))
+        }
+        _ => None,
+    }
+}
+
+fn stand_in(scheme: usize) -> String {
+    format!("Mock-Credential-{scheme}")
+}
+
+/// Shows each scheme as a value to type. An OAuth flow would leave the mock, and a page can't send
+/// a cookie of its choice.
+fn simplify_schemes(contract: &Contract, root: &mut Literal) -> Option<()> {
+    let written = member(member(root, "components")?, "securitySchemes")?;
+    for (index, scheme) in contract.schemes.iter().enumerate() {
+        let Some(written) = member(written, &scheme.name.wire) else { continue };
+        let header = stand_in(index);
+        let fields: &[(&str, &str)] = match scheme.kind {
+            SchemeKind::Bearer => &[("type", "http"), ("scheme", "bearer")],
+            ref kind if unsendable(kind).is_some() => {
+                &[("type", "apiKey"), ("in", "header"), ("name", &header)]
+            }
+            _ => continue,
+        };
+        let description = member(written, "description").cloned();
+        let fields = fields.iter().map(|&(name, text)| (name.into(), Literal::String(text.into())));
+        let description = description.map(|text| ("description".to_owned(), text));
+        *written = Literal::Object(fields.chain(description).collect());
+    }
+    Some(())
+}
+
+fn member<'l>(object: &'l mut Literal, name: &str) -> Option<&'l mut Literal> {
+    let Literal::Object(members) = object else { return None };
+    members.iter_mut().find(|(own, _)| own == name).map(|(_, value)| value)
+}
+
 /// The document with the mock as its only server, so that the viewer sends its requests there.
 fn for_viewer(document: &Document) -> Option<String> {
     let mut sources = Sources::default();
@@ -82,6 +137,7 @@ fn for_viewer(document: &Document) -> Option<String> {
             }
         }
     }
+    simplify_schemes(&document.contract, &mut root);
     let Literal::Object(members) = &mut root else { return None };
     let server = Literal::Object(vec![("url".to_owned(), Literal::String("/".to_owned()))]);
     members.push(("servers".to_owned(), Literal::Array(vec![server])));

@@ -1,6 +1,5 @@
 //! The mock with state.
 
-mod browser;
 mod ids;
 mod life_cycle;
 mod lists;
@@ -11,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::support::{Reply, send};
 
-fn todos() -> Mock {
+pub(crate) fn todos() -> Mock {
     Mock::parse(include_str!("todos.yaml")).unwrap().with_state(100)
 }
 

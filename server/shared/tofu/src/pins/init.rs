@@ -5,7 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Map, Value, json};
 
 use super::downloads::{Downloads, LIST};
 use super::{Call, Pins, Revision, address, lock_file};
@@ -52,7 +52,7 @@ impl Workspace {
         self.remove_state_link()?;
         let link = self.folder.path(COPY).join(STATE);
         symlink(self.folder.path(STATE), &link).at(&link)?;
-        let installed = self.install().await;
+        let installed = self.install_with_orphans().await;
         self.remove_state_link()?;
         let downloads = downloads.after_init(&self.folder)?;
         installed?;
@@ -185,6 +185,44 @@ impl Workspace {
         }
         result?;
         Err(Error::Failed("it has not listed the module".to_owned()))
+    }
+
+    /// OpenTofu 1.13 reads no state with `-backend=false`. If that leaves out a provider of the
+    /// state, a temporary override file requires it for a second run.
+    async fn install_with_orphans(&mut self) -> Result<(), Error> {
+        let file = format!("{COPY}/counterpart_override.tf.json");
+        self.folder.remove(&file)?;
+        self.install().await?;
+
+        let locked = lock_file::read(&self.folder.path(COPY))?;
+        let state = self.folder.read(STATE)?.unwrap_or_default();
+        let state: Value = serde_json::from_slice(&state).unwrap_or_default();
+        let mut orphans = Map::new();
+        for resource in state["resources"].as_array().into_iter().flatten() {
+            // Such as `provider["registry.opentofu.org/hashicorp/local"].alias`.
+            let provider = resource["provider"].as_str();
+            let provider = provider.or_else(|| resource["instances"][0]["provider"].as_str());
+            let Some(rest) = provider.and_then(|it| it.split("provider[\"").nth(1)) else {
+                continue;
+            };
+            let written = rest.split('"').next().unwrap_or_default();
+            let source = written.replace("registry.terraform.io/", "registry.opentofu.org/");
+            let is_installed = locked.contains_key(written) || locked.contains_key(&source);
+            if !is_installed && !source.starts_with("terraform.io/builtin/") {
+                let name = source.replace(|it: char| !it.is_ascii_alphanumeric(), "x");
+                orphans.insert(name, json!({ "source": source }));
+            }
+        }
+        if orphans.is_empty() {
+            return Ok(());
+        }
+
+        let requirements = json!({ "terraform": { "required_providers": orphans } });
+        self.folder.write(&file, requirements.to_string().as_bytes())?;
+        self.lock_pinned_providers()?;
+        let installed = self.install().await;
+        self.folder.remove(&file)?;
+        installed
     }
 
     async fn install(&mut self) -> Result<(), Error> {

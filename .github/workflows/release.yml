@@ -128,7 +128,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: { path: archives, merge-multiple: true }
-      - uses: sigstore/cosign-installer@v4.1.2
+      - uses: sigstore/cosign-installer@v4.1.4
       - name: List the archives
         run: cat -- *.sha256 > checksums.txt
       - run: cosign sign-blob --yes --bundle checksums.txt.sigstore.json checksums.txt

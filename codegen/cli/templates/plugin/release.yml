@@ -35,7 +35,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: { path: dist, merge-multiple: true }
-      - uses: sigstore/cosign-installer@v4.1.2
+      - uses: sigstore/cosign-installer@v4.1.4
       - name: Sign
         run: |
           cd dist

@@ -93,7 +93,7 @@ components:
           description: |
             The settings where a secret's URL would be mistaken for the secret itself.
             Even an empty list makes the control plane warn about every setting that
-            references a sensitive output.
+            references a sensitive output, or refuse the change if `x-sensitive` lists it.
           type: array
           items: { type: string }
         unchangedOutputs:

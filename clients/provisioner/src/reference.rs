@@ -85,6 +85,19 @@ pub(crate) fn visit_texts<'v>(
     }
 }
 
+/// Replaces each text in a value with what `replace` returns for its JSON pointer and the text.
+pub(crate) fn replace_texts(value: &mut Value, replace: impl Fn(&str, &str) -> String) {
+    let mut replacements = Vec::new();
+    visit_texts(value, "", &mut |pointer, text| {
+        replacements.push((pointer.to_owned(), replace(pointer, text)));
+    });
+    for (pointer, replacement) in replacements {
+        if let Some(text) = value.pointer_mut(&pointer) {
+            *text = replacement.into();
+        }
+    }
+}
+
 /// Appends a name to a JSON pointer.
 pub(crate) fn join(pointer: &str, name: &str) -> String {
     format!("{pointer}/{}", json_pointer::escape(name))

@@ -12,11 +12,11 @@ use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_core::redaction::{find_secrets, replace_ranges, secret_forms};
-use counterpart_secret_names::find_url_passwords;
+use counterpart_secret_names::{find_url_passwords, redact_patterns};
 use serde_json::Value;
 
 use crate::files::SensitiveSettings;
-use crate::reference::{has_only_references, join, references, visit_texts};
+use crate::reference::{has_only_references, join, references, replace_texts, visit_texts};
 use crate::resource::{MASK, ResourceKey, Settings, digest};
 use crate::state::Record;
 
@@ -28,6 +28,10 @@ const WITHHELD: &str = "sensitive:sha256:unknown";
 /// Shorter secrets are only hidden where they are whole words. Within words they would match
 /// everywhere.
 const SHORTEST_PART: usize = 4;
+
+/// These bound the work of finding secrets by their digests, which tries each part of a text.
+const LONGEST_SEARCHED_TEXT: usize = 1024;
+const LONGEST_SEARCHED_SECRET: usize = 128;
 
 /// The sensitive values that this process has met.
 pub(crate) struct Secrets {
@@ -82,18 +86,9 @@ impl Secrets {
     ) {
         self.learn_named(sensitive, name, value);
         let named = find_named(sensitive, name, value);
-        let mut masked = Vec::new();
-        visit_texts(value, "", &mut |pointer, text| {
-            let is_named = named.contains_key(pointer);
-            let shown = if is_named { MASK.to_owned() } else { mask_url_passwords(text) };
-            masked.push((pointer.to_owned(), shown));
+        replace_texts(value, |pointer, text| {
+            if named.contains_key(pointer) { MASK.to_owned() } else { mask_url_passwords(text) }
         });
-
-        for (pointer, shown) in masked {
-            if let Some(text) = value.pointer_mut(&pointer) {
-                *text = shown.into();
-            }
-        }
     }
 
     /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.
@@ -142,6 +137,31 @@ impl Secrets {
         }
         ranges.extend(find_url_passwords(text));
         replace_ranges(text, ranges, MASK)
+    }
+
+    /// Hides the secrets in an output, and text that looks like one.
+    ///
+    /// Without the values of `!env` and `!file`, the state only has digests. They're compared with
+    /// each part between punctuation, such as the password in `app/hunter2@db`.
+    pub(crate) fn redact_output(&self, text: &str) -> String {
+        let mut ranges = self.find(text, &lock(&self.suspected));
+        let known = self.known();
+        if known.values().any(Option::is_none) {
+            let is_searched = |(index, character): &(usize, char)| {
+                *index < LONGEST_SEARCHED_TEXT && !character.is_alphanumeric()
+            };
+            let marks = text.char_indices().filter(is_searched);
+            let mut bounds = BTreeSet::from([0, text.len()]);
+            bounds.extend(marks.flat_map(|(index, mark)| [index, index + mark.len_utf8()]));
+            for &start in &bounds {
+                let parts = bounds.range(start + SHORTEST_PART..).map(|&end| start..end);
+                ranges.extend(parts.filter(|part| {
+                    (part.len() <= LONGEST_SEARCHED_SECRET || part.len() == text.len())
+                        && known.contains_key(&self.sealed_form(&text[part.clone()].into()))
+                }));
+            }
+        }
+        redact_patterns(&replace_ranges(text, ranges, MASK), MASK)
     }
 
     /// Only hides sealed values, for a text whose digest is in saved plans. Hiding more or less

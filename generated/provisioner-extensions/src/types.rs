@@ -100,7 +100,7 @@ object! {
         pub forgotten: Option<Vec<String>> = optional "forgotten" items_if(0, usize::MAX),
         /// The settings where a secret's URL would be mistaken for the secret itself.
         /// Even an empty list makes the control plane warn about every setting that
-        /// references a sensitive output.
+        /// references a sensitive output, or refuse the change if `x-sensitive` lists it.
         pub secret_addresses: Option<Vec<String>> =
             optional "secretAddresses" items_if(0, usize::MAX),
         /// The names and values of the outputs that an update definitely won't change.
@@ -117,7 +117,7 @@ object! {
         with_missing(missing: Vec<String>),
         /// The settings where a secret's URL would be mistaken for the secret itself.
         /// Even an empty list makes the control plane warn about every setting that
-        /// references a sensitive output.
+        /// references a sensitive output, or refuse the change if `x-sensitive` lists it.
         with_secret_addresses(secret_addresses: Vec<String>),
         /// Lines to print below the change.
         with_text(text: String),

@@ -27,25 +27,6 @@ module "child" { source = "./${var.size}" }
 output "size" { value = var.size }
 "#;
 
-/// Shell code for a wrapper around `$tofu`. It makes OpenTofu 1.11 report what 1.12 does if a
-/// module's only resource has `lifecycle { destroy = false }`.
-pub const SIMULATE_RETENTION: &str = r#"
-for argument; do case $argument in -state=*) state=${argument#-state=} ;; esac; done
-case "$*" in
-show*-json*tfplan)
-    "$tofu" "$@" | sed 's/"actions":\["delete"\]/"actions":["forget"]/'
-    exit ;;
-apply*)
-    "$tofu" "$@" || exit
-    marked=$(sed 's/"schema_version"/"skip_destroy":true,&/' "$state")
-    printf '%s\n' "$marked" >"$state"
-    grep -q skip_destroy "$state" && exit
-    printf '{"type":"diagnostic","diagnostic":{"severity":"error","summary":"%s"}}\n' \
-        'Destroy was successful but left behind forgotten instances'
-    exit 1 ;;
-esac
-"#;
-
 /// The sources that modules name. conda-forge installs every provider as one of
 /// `registry.terraform.io/hashicorp`.
 const PROVIDERS: &[(&str, &str)] = &[("hashicorp", "local"), ("cyrilgdn", "postgresql")];

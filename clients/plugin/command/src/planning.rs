@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use counterpart_clients::console::Failure;
+use counterpart_plugin_launcher::extensions::encode_directory;
 use counterpart_plugin_launcher::internal::HostRequest;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::{
@@ -50,12 +51,21 @@ impl Project {
         let mut problems =
             environment.target.resolve(self.folder(), &mut self.host.reporter.secrets());
         if problems.is_empty() {
-            problems = Self::ask_provider(session, environment, &[]).await?;
+            self.supply_values(session, &environment.envelope.stack).await?;
+            let directory = encode_directory(self.folder());
+            let directory = HostRequest::ConfigDirectory { value: &directory };
+            problems = Self::ask_provider(session, environment, &[directory]).await?;
         } else {
             problems.extend(check_schema(session, environment)?);
         }
         problems.extend(uncertified_runtime(session, environment));
-        problems.extend(environment.warnings.iter().cloned());
+        // The provider or an error can have said the same.
+        let look_alikes = environment.target.unexpanded_secrets(&session.schema);
+        for problem in look_alikes.into_iter().chain(environment.warnings.iter().cloned()) {
+            if !problems.iter().any(|it| it.at == problem.at && it.severity == Severity::Error) {
+                problems.push(problem);
+            }
+        }
         problems.sort();
         Ok(problems)
     }
@@ -122,15 +132,16 @@ impl Project {
         require_readable_state(session, present)?;
         let problems = self.validate(session, environment).await?;
         self.host.check(&problems)?;
-        self.supply_values(session, &environment.envelope.stack).await?;
 
         let native = native_state.map(|file| ProviderState {
             content: file.to_vec(),
             format: 0,
             sha256: Sha256::digest(file).to_vec(),
         });
-        let client =
-            session.client_for(native_state.map(|_| HostRequest::NativeState).as_slice(), None);
+        let directory = encode_directory(self.folder());
+        let mut metadata = vec![HostRequest::ConfigDirectory { value: &directory }];
+        metadata.extend(native_state.map(|_| HostRequest::NativeState));
+        let client = session.client_for(&metadata, None);
         let request = PlanRequest {
             context: Some(call_context(Uuid::now_v7())),
             envelope: Some(planned_envelope(session, environment, record)),

@@ -74,7 +74,7 @@ impl Project {
         stack: &str,
     ) -> Result<(), Failure> {
         let Some(target) = self
-            .target_with_references(session, stack)
+            .target_of(session, stack)
             .filter(|_| session.has_capability(HostRequest::SuppliedValues.key()))
         else {
             return Ok(());
@@ -144,15 +144,14 @@ impl Project {
     }
 
     fn present_settings(&self, session: &Session<'_>, stack: &str) -> Option<Json> {
-        self.target_with_references(session, stack)?.peek(self.folder())
+        self.target_of(session, stack).filter(|it| it.has_references())?.peek(self.folder())
     }
 
     /// Settings are secrets, so they never reach another provider than the one that they were
     /// written for.
-    fn target_with_references(&self, session: &Session<'_>, stack: &str) -> Option<&Block> {
+    pub(crate) fn target_of(&self, session: &Session<'_>, stack: &str) -> Option<&Block> {
         let target = &self.environment(stack).ok()?.target;
-        let is_meant = target.provider == session.provider.description().provider_id;
-        (is_meant && target.has_references()).then_some(target)
+        (target.provider == session.provider.description().provider_id).then_some(target)
     }
 }
 

@@ -1,14 +1,14 @@
 //! Secrets that a provider might repeat in its messages.
 //!
-//! They are removed from free text only. IDs and values that the contract types as plain are
-//! printed unchanged, since programs and later commands need them as they are.
+//! They are removed from free text and outputs. IDs are printed unchanged, since programs and later
+//! commands need them as they are.
 
 use std::collections::BTreeSet;
 
 use counterpart_clients::console::{AllowedLosses, printable};
 use counterpart_core::redaction::{self, secret_forms};
 use counterpart_plugin_launcher::redact;
-use counterpart_secret_names::MIN_SECRET;
+use counterpart_secret_names::{MIN_SECRET, is_secret_name};
 use serde_json::Value as Json;
 
 /// Longest note that is shown to people, in characters.
@@ -79,6 +79,25 @@ impl Secrets {
             if let Some(Json::String(text)) = object.get_mut(name) {
                 *text = self.redact_text(text);
             }
+        }
+    }
+
+    /// Hides the secrets in an output, and the strings under a name such as `password`. `path`
+    /// starts as the output's name.
+    pub(crate) fn redact_output(&self, path: &str, value: &mut Json) {
+        match value {
+            Json::String(text) if text.is_empty() => {}
+            Json::String(text) if is_secret_name(path) || text.contains("PRIVATE KEY-----") => {
+                "[redacted]".clone_into(text);
+            }
+            Json::String(text) => *text = remove(text, &self.forms),
+            Json::Array(items) => items.iter_mut().for_each(|item| self.redact_output(path, item)),
+            Json::Object(entries) => {
+                for (name, entry) in entries {
+                    self.redact_output(&format!("{path}/{name}"), entry);
+                }
+            }
+            _ => {}
         }
     }
 

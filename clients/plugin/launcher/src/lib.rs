@@ -67,7 +67,6 @@ mod platform;
 mod process;
 mod program;
 mod publisher;
-mod redaction;
 mod release;
 mod signature;
 mod start;
@@ -85,6 +84,12 @@ pub use launcher::Launcher;
 pub use lock_file::{Digest, LockFile, LockedProvider, ProviderId, Signer};
 pub use output::LogLine;
 pub use publisher::{PublicKey, Publisher};
-pub use redaction::redact;
 pub use release::{DownloadLimits, DownloadProgress, ReleaseTokens};
 pub use trust::TrustRoot;
+
+/// Replaces text that looks like a secret with `[redacted]`, such as the value in `password=…`.
+///
+/// This is a second line of defense, since providers must not log secrets.
+pub fn redact(text: &str) -> String {
+    counterpart_secret_names::redact_patterns(text, "[redacted]")
+}

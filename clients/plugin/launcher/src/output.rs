@@ -10,7 +10,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::timeout;
 
 use crate::process::PATIENCE;
-use crate::redaction::redact;
+use crate::redact;
 
 /// Longest line, in bytes. The rest of a longer one is dropped.
 const MAX_LINE: usize = 8 << 10;

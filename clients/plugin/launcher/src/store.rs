@@ -7,7 +7,7 @@ use std::fs::{self, File};
 use std::io::{self, Seek};
 use std::path::{Path, PathBuf};
 
-use counterpart_files::{create_private_directory, ignore_in_git, write_durably};
+use counterpart_files::{create_ignored_directory, write_durably};
 
 use crate::error::Reason;
 use crate::files::removed;
@@ -120,8 +120,7 @@ impl Store {
 
     fn create(&self, folder: &Path) -> io::Result<()> {
         // The states of stacks, with their secrets, will be in the same folder.
-        create_private_directory(&self.root)?;
-        ignore_in_git(&self.root)?;
+        create_ignored_directory(&self.root)?;
         fs::create_dir_all(folder)
     }
 }

@@ -97,7 +97,13 @@ pub(super) enum Command {
     ///
     /// `status --json` hides settings that a provisioner marks as sensitive, but only after a
     /// change has been sent for that resource, for example by `apply --refresh`.
-    Status(EnvironmentFlag),
+    Status {
+        #[command(flatten)]
+        environment: EnvironmentFlag,
+        /// Print outputs in full. Otherwise, the secrets in them are shown as `(sensitive)`
+        #[arg(long)]
+        show_secrets: bool,
+    },
     /// Show recent changes and their outcomes
     ///
     /// Each entry shows its author (`COUNTERPART_AUTHOR`, or `user@machine`). It also gives the

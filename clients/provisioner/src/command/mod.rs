@@ -79,10 +79,16 @@ async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
             }
             Ok(())
         }
-        Command::Status(flag) => {
+        Command::Status { environment, show_secrets } => {
             control.require_state().await.map_err(failure)?;
-            let mut records = control.records_in(&flag.scope()).await.map_err(failure)?;
-            records.iter_mut().for_each(|record| control.conceal(record));
+            let mut records = control.records_in(&environment.scope()).await.map_err(failure)?;
+            for record in &mut records {
+                let outputs = record.outputs.clone();
+                control.conceal(record);
+                if show_secrets {
+                    record.outputs = outputs;
+                }
+            }
             output.show(&records, |records| text::status(records))
         }
         Command::History { limit } => {

@@ -1,21 +1,25 @@
 //! Hides the secrets that the state stores in plain text, before records are printed.
 //!
 //! Those are the settings that only a provisioner has called sensitive, which become digests for
-//! [`mask_secrets`](crate::mask_secrets) to mask, and [suspected secrets](crate::secrets).
+//! [`mask_secrets`](crate::mask_secrets) to mask, [suspected secrets](crate::secrets),
+//! and the outputs that contain a secret.
 
 use std::collections::BTreeSet;
 
 use serde_json::Value;
 
 use super::{ControlPlane, Inspected};
-use crate::files::SensitiveSettings;
+use crate::files::{SensitiveSettings, is_reference_to_secret};
 use crate::protocol::inspect::{DAMAGE, Inspection};
-use crate::resource::Pair;
+use crate::reference::{join, replace_texts};
+use crate::resource::{MASK, Pair};
+use crate::secrets::{Secrets, is_sealed};
 use crate::state::Record;
 
 impl ControlPlane {
     /// Prepares a record for printing. Don't store the result.
     pub fn conceal(&self, record: &mut Record) {
+        self.conceal_outputs(record);
         let earlier = record.earlier.iter_mut().flat_map(|earlier| &mut earlier.settings);
         let settings = record.settings.iter_mut().chain(earlier);
         self.conceal_settings(&record.key.pair, &record.sensitive, settings);
@@ -29,6 +33,46 @@ impl ControlPlane {
         if let Inspection::Present(actual) = inspection {
             self.conceal_settings(&record.key.pair, &record.sensitive, actual);
         }
+    }
+
+    fn conceal_outputs(&self, record: &mut Record) {
+        let without_schema = SensitiveSettings::default();
+        let known = self.provisioners.get(&record.key.pair).map(|it| &it.known);
+        let secrets = self.secrets_of(record, known.map_or(&without_schema, |it| &it.sensitive));
+        let marks = known.map_or(&without_schema, |it| &it.sensitive_outputs);
+
+        for (name, output) in &mut record.outputs {
+            replace_texts(output, |pointer, text| {
+                let is_secret = marks.is_marked(name)
+                    || marks.has_secret_name(&format!("{}{pointer}", join("", name)))
+                    || text.contains("PRIVATE KEY-----");
+                if !is_secret {
+                    secrets.redact_output(text)
+                } else if is_reference_to_secret(text) && !text.contains('?') || text.is_empty() {
+                    text.to_owned()
+                } else {
+                    MASK.to_owned()
+                }
+            });
+        }
+    }
+
+    /// The secrets among a resource's settings. Coming from `!env` or `!file` isn't enough here,
+    /// since a region or a host name can come from there too.
+    fn secrets_of(&self, record: &Record, sensitive: &SensitiveSettings) -> Secrets {
+        let secrets = Secrets::new(self.application.get().to_string());
+        let declared = self.resources.iter().filter(|resource| resource.key == record.key);
+        let earlier = record.earlier.iter().map(|earlier| &earlier.sent);
+        let all = declared.map(|resource| &resource.settings).chain(earlier).chain([&record.sent]);
+        for (name, value) in all.flatten() {
+            let is_named = is_sealed(value) && sensitive.has_secret_name(&join("", name));
+            if is_named || sensitive.is_marked(name) || record.sensitive.contains(name) {
+                secrets.seal_value(value);
+            } else {
+                secrets.learn_named(sensitive, name, value);
+            }
+        }
+        secrets
     }
 
     fn conceal_settings<'s>(

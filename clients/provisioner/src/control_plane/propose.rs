@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Entry, JournalError};
+use counterpart_secret_names::UNEXPANDED_SECRET;
 use provisioner::types::Action;
 use tokio::task::JoinSet;
 
@@ -69,7 +70,8 @@ impl ControlPlane {
         let mut changes = self.find_changes(&resources, &knowledge, scope).await;
         for change in &mut changes {
             change.damage = change.damage.take().map(|text| self.secrets.redact_known(&text));
-            self.warn_of_secret_addresses(change);
+            self.check_secret_addresses(change);
+            self.check_look_alikes(change);
             self.lifecycle.guard(change, &knowledge, scope);
         }
 
@@ -282,7 +284,7 @@ impl ControlPlane {
 
     /// A sensitive output is the address of a secret. Only the catalogue tells that before the
     /// output has a value, and only the provisioner knows whether it would fetch the secret.
-    fn warn_of_secret_addresses(&self, change: &mut PlannedChange) {
+    fn check_secret_addresses(&self, change: &mut PlannedChange) {
         let Some(found) = change.details.secret_addresses.take() else { return };
         for (name, value) in &change.settings {
             let mut has_address = found.contains(name);
@@ -295,13 +297,33 @@ impl ControlPlane {
                 }
             });
 
-            if has_address {
-                change.details.warnings.push(format!(
-                    "`{}` will receive a secret's URL, not its value; to pass the value, use \
-                     `!env` or `!file`",
-                    printable(name, 255)
-                ));
+            let message = format!(
+                "`{}` would receive a secret's URL, not its value; to pass the value, use `!env` \
+                 or `!file`",
+                printable(name, 255)
+            );
+            if has_address && change.marked.contains(name) {
+                change.objection.get_or_insert(message);
+            } else if has_address {
+                change.details.warnings.push(message);
             }
+        }
+    }
+
+    /// Refuses a text such as `${PASSWORD}` if the plan hides it from its reviewer.
+    fn check_look_alikes(&self, change: &mut PlannedChange) {
+        let Ok(provisioner) = self.provisioner(&change.key.pair) else { return };
+        let sensitive = &provisioner.known.sensitive;
+        // A resource that's removed isn't in the file, so it has none.
+        let hidden = self.lifecycle.look_alikes.get(&change.key).into_iter().flatten().find(|it| {
+            it.is_url_password
+                || sensitive.has_secret_name(&it.pointer)
+                || sensitive.contains(&change.key, &it.setting)
+                || change.sensitive.contains(&it.setting)
+        });
+        if let Some(hidden) = hidden {
+            let name = printable(&hidden.setting, 255);
+            change.objection.get_or_insert_with(|| format!("`{name}`: {UNEXPANDED_SECRET}"));
         }
     }
 

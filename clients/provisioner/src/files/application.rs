@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::console::UnknownEffects;
 use counterpart_clients::journal::Location;
-use counterpart_yaml::looks_like_reference;
+use counterpart_secret_names::{has_reference_as_password, looks_like_reference};
 use provisioner::types::{ApplicationId, Kind};
 use serde::Deserialize;
 use serde_json::Value;
@@ -35,6 +35,16 @@ pub(crate) struct Lifecycle {
     pub(super) state: Option<Location>,
     /// The errors for the values of `!env` and `!file` that resources lack.
     pub(crate) unavailable: BTreeMap<ResourceKey, Vec<String>>,
+    pub(crate) look_alikes: BTreeMap<ResourceKey, Vec<LookAlike>>,
+}
+
+/// A text such as `${PASSWORD}` in a setting.
+#[derive(Debug, Clone)]
+pub(crate) struct LookAlike {
+    pub(crate) setting: String,
+    /// The text's JSON pointer in the settings.
+    pub(crate) pointer: String,
+    pub(crate) is_url_password: bool,
 }
 
 impl Lifecycle {
@@ -87,13 +97,14 @@ impl Application {
         let file: ApplicationFile = document.decode()?;
         let mut found = Found::new();
         let mut protections = Protections::default();
+        let mut look_alikes = BTreeMap::new();
         for (index, entry) in file.resources.into_iter().enumerate() {
             let at = format!("/resources/{index}");
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type.clone() };
             if let Some(catalogue) = catalogue.as_deref() {
                 check_settings(document, &at, catalogue, &pair, &entry.settings);
             }
-            warn_of_look_alikes(document, &at, &entry.settings);
+            let own_look_alikes = find_look_alikes(document, &at, &entry.settings);
             if entry.protected == Some(true) {
                 let is_limited = entry.environments.as_ref().is_some_and(|own| !own.is_empty());
                 let ids = if is_limited {
@@ -115,6 +126,7 @@ impl Application {
                         if is_protected { Protection::Protected } else { Protection::Lifted };
                     protections.declared.insert(key.clone(), protection);
                 }
+                look_alikes.insert(key.clone(), own_look_alikes.clone());
                 let resource =
                     Resource { key, settings: entry.settings.clone(), uses: BTreeSet::new() };
                 found.insert(name, (resource, at.clone()));
@@ -138,6 +150,7 @@ impl Application {
                 text.parse::<Location>().map_err(|reason| document.report("/state", reason)).ok()
             }),
             unavailable: unavailable(document, &found),
+            look_alikes,
         };
         if let Some(catalogue) = catalogue {
             mark_externals(document, &found, &lifecycle.moves, catalogue);
@@ -175,17 +188,27 @@ fn check_settings(
     }
 }
 
-/// The message omits the text, since it can be a password.
-fn warn_of_look_alikes(document: &mut Document, at: &str, settings: &Settings) {
+/// Also warns about each. A plan refuses those that it would hide, which only the provisioner can
+/// tell. The message omits the text, since it can be a password.
+fn find_look_alikes(document: &mut Document, at: &str, settings: &Settings) -> Vec<LookAlike> {
     let message = "this looks like a variable, but will be sent literally; to pass a secret, write \
                    `!env NAME` or `!file PATH` without quotes";
+    let mut found = Vec::new();
     for (name, value) in settings {
-        visit_texts(value, &join(&format!("{at}/settings"), name), &mut |pointer, text| {
-            if looks_like_reference(&text.replace("${{", " ")) && !document.has_external(pointer) {
-                document.warn(pointer, message);
+        visit_texts(value, &join("", name), &mut |pointer, text| {
+            let in_file = format!("{at}/settings{pointer}");
+            let text = text.replace("${{", " ");
+            if looks_like_reference(&text) && !document.has_external(&in_file) {
+                document.warn(&in_file, message);
+                found.push(LookAlike {
+                    setting: name.clone(),
+                    pointer: pointer.to_owned(),
+                    is_url_password: has_reference_as_password(&text),
+                });
             }
         });
     }
+    found
 }
 
 fn unavailable(document: &Document, found: &Found) -> BTreeMap<ResourceKey, Vec<String>> {

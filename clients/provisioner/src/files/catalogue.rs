@@ -27,6 +27,7 @@ pub struct ResourceType {
     pub(crate) token: Option<Result<Token, String>>,
     pub(super) settings: Validator,
     pub(crate) sensitive: SensitiveSettings,
+    pub(crate) sensitive_outputs: SensitiveSettings,
     pub(crate) updates: Updates,
     outputs: Validator,
     /// The names of the outputs, and whether they are sensitive.
@@ -93,6 +94,7 @@ impl Catalogue {
                 provisioner,
                 settings,
                 sensitive: SensitiveSettings::new(&entry.settings),
+                sensitive_outputs: SensitiveSettings::new(&outputs),
                 updates: entry.updates,
                 outputs: schema,
                 output_names: output_names(&outputs),
@@ -202,7 +204,7 @@ fn first_violation(validator: &Validator, members: &Settings) -> Option<String> 
 }
 
 /// `https`, a host, and no user name or password.
-fn is_reference_to_secret(text: &str) -> bool {
+pub(crate) fn is_reference_to_secret(text: &str) -> bool {
     text.parse::<Uri>().is_ok_and(|uri| {
         uri.scheme_str() == Some("https")
             && uri.host().is_some_and(|host| !host.is_empty())

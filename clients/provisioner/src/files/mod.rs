@@ -9,8 +9,8 @@ mod token;
 
 pub use self::application::Application;
 pub(crate) use self::application::Lifecycle;
-pub(crate) use self::catalogue::Updates;
 pub use self::catalogue::{Catalogue, ResourceType};
+pub(crate) use self::catalogue::{Updates, is_reference_to_secret};
 pub use self::document::InvalidFiles;
 pub(crate) use self::sensitive::SensitiveSettings;
 pub(crate) use self::token::is_loopback_url;

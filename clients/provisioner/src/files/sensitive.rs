@@ -84,7 +84,7 @@ impl SensitiveSettings {
         true
     }
 
-    fn is_marked(&self, name: &str) -> bool {
+    pub(crate) fn is_marked(&self, name: &str) -> bool {
         self.marked.contains(name) || self.includes_unlisted && !self.listed.contains(name)
     }
 }

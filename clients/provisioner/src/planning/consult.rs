@@ -105,6 +105,7 @@ impl Provisioner {
     /// Hides the values that this plan or an earlier one marked as sensitive, and suspected
     /// secrets.
     fn hide_sensitive(&self, change: &mut PlannedChange, sensitive: &Sensitive) {
+        change.marked = sensitive.names.iter().cloned().collect();
         change.sensitive.extend(sensitive.names.iter().cloned());
         for Difference { setting, from, to, drifted_from } in &mut change.differences {
             let values = [from, to, drifted_from].into_iter().flatten();

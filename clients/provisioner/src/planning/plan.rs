@@ -56,6 +56,9 @@ pub struct PlannedChange {
     /// The settings that the provisioner calls sensitive, or has called so before.
     #[serde(skip)]
     pub(crate) sensitive: BTreeSet<String>,
+    /// The settings that the provisioner's latest plan calls sensitive.
+    #[serde(skip)]
+    pub(crate) marked: BTreeSet<String>,
     /// Whether only the parts in the details can lose data.
     #[serde(skip)]
     pub(crate) lists_all_losses: bool,
@@ -264,6 +267,7 @@ impl PlannedChange {
             malformed: Malformed::default(),
             has_strictly_valid_details: false,
             sensitive: BTreeSet::new(),
+            marked: BTreeSet::new(),
             lists_all_losses: false,
             allowed_losses: Vec::new(),
             fingerprint: None,

@@ -109,7 +109,7 @@ const ALL: &[Template] = &[
         name: "provisioner",
         about: "A provisioner that creates resources such as databases for a control plane",
         files: &[
-            (".gitignore", "/target\n/data\n/provisioner.db*\n"),
+            (".gitignore", "/target\n/data\n"),
             (".github/workflows/ci.yml", include_str!("../../templates/provisioner/ci.yml")),
             ("Cargo.toml", include_str!("../../templates/provisioner/manifest.txt")),
             ("README.md", include_str!("../../templates/provisioner/README.md")),

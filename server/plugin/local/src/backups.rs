@@ -6,12 +6,9 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use counterpart_files::{remove_partial_files, write_durably};
-use counterpart_plugin_sdk::event::log;
 use counterpart_plugin_sdk::operations::RestoreError;
 use counterpart_plugin_sdk::problem::{Integrity, Invalid, NotFound};
-use counterpart_plugin_sdk::types::{
-    BackupItem, BackupRequest, DataClass, LogLine, ProviderState, log_line::Level,
-};
+use counterpart_plugin_sdk::types::{BackupItem, BackupRequest, DataClass, ProviderState};
 use counterpart_plugin_sdk::{Outcome, State};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -88,6 +85,10 @@ impl Backups {
                 file.write_all(&serde_json::to_vec(&(stored.format, &stored.content))?)
             }
         })?;
+        if is_folder && let Err(error) = self.require_files(id) {
+            std::fs::remove_file(self.content(id))?;
+            return Err(error);
+        }
         let bytes = self.content(id).metadata()?.len();
         let sha256 = digest(&self.content(id))?;
         let taken_at = SystemTime::now();
@@ -97,41 +98,27 @@ impl Backups {
         Ok(self.item(&backup))
     }
 
-    /// Whether a backup is an archive without files, as that of a command which writes outside its
-    /// data folder.
-    fn is_empty(&self, item: &BackupItem) -> bool {
-        let check = || -> io::Result<bool> {
-            let id = Uuid::parse_str(&item.id).map_err(io::Error::other)?;
-            if !read::<Backup>(&self.description(id))?.is_some_and(|backup| backup.is_folder) {
-                return Ok(false);
-            }
-            let mut archive = tar::Archive::new(BufReader::new(File::open(self.content(id))?));
-            let mut entries = archive.entries()?;
+    /// Fails for an archive without files, as that of a command which writes outside its data
+    /// folder. It would look like a backup, and restoring it would only delete data.
+    fn require_files(&self, id: Uuid) -> io::Result<()> {
+        let mut archive = tar::Archive::new(BufReader::new(File::open(self.content(id))?));
+        for entry in archive.entries()? {
             // The target of a link is not in the archive.
-            Ok(entries.all(|entry| {
-                entry.is_ok_and(|entry| is_folder_or_link(entry.header().entry_type()))
-            }))
-        };
-        check().unwrap_or(false)
-    }
-
-    /// A warning if one of the backups [is empty](Self::is_empty).
-    pub(crate) fn empty_warning(&self, items: &[BackupItem]) -> Option<LogLine> {
-        let id = &items.iter().find(|item| self.is_empty(item))?.id;
-        let text = format!(
-            "the backup `{id}` contains no files: only the data folder `{}` is backed up and \
-             restored, so make the application write to `{{data}}` or `DATA_DIR`",
+            if !is_folder_or_link(entry?.header().entry_type()) {
+                return Ok(());
+            }
+        }
+        Err(io::Error::other(format!(
+            "the backup contains no files: only the data folder `{}` is backed up and restored, so \
+             make the application write to `{{data}}` or `DATA_DIR`",
             self.site.data().display()
-        );
-        Some(log(Level::Warn, "backups", &text))
+        )))
     }
 
     /// Deletes the backups that have expired and that one of the new ones succeeds. Returns their
     /// ids.
     pub(crate) fn delete_expired(&self, new: &[BackupItem]) -> io::Result<Vec<Uuid>> {
         let mut deleted = Vec::new();
-        // An empty backup must not displace the last one with data.
-        let new: Vec<&BackupItem> = new.iter().filter(|item| !self.is_empty(item)).collect();
         for file in std::fs::read_dir(&self.folder)? {
             let path = file?.path();
             let is_description = path.extension().is_some_and(|extension| extension == "json");
@@ -165,6 +152,9 @@ impl Backups {
         if digest(&self.content(id)).map_err(&failed)? != backup.sha256 {
             let message = format!("the backup `{id}` does not match its digest");
             return Err(Integrity::new(Outcome::NothingChanged, message).into());
+        }
+        if backup.is_folder {
+            self.require_files(id).map_err(&failed)?;
         }
         Ok(backup)
     }

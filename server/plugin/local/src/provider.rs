@@ -49,12 +49,12 @@ impl Provider for Local {
 
     async fn validate_config(
         &self,
-        _: Call,
+        call: Call,
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, ValidateConfigError> {
         let types::ValidateConfigRequest { target, runtime: _ } = request;
         let problems = match settings::read::<Settings>(target.as_ref()) {
-            Ok(settings) => settings.problems(),
+            Ok(settings) => settings.problems(&call),
             Err(problem) => vec![problem],
         };
         Ok(types::ValidateConfigResponse { problems })
@@ -62,7 +62,7 @@ impl Provider for Local {
 
     async fn plan(
         &self,
-        _: Call,
+        call: Call,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
         let types::PlanRequest {
@@ -78,7 +78,7 @@ impl Provider for Local {
         let settings: Settings =
             settings::read(target.as_ref()).map_err(|problem| settings::invalid(vec![problem]))?;
         let (errors, mut warnings): (Vec<_>, _) =
-            settings.problems().into_iter().partition(settings::is_error);
+            settings.problems(&call).into_iter().partition(settings::is_error);
         if !errors.is_empty() {
             return Err(settings::invalid(errors).into());
         }
@@ -361,9 +361,6 @@ impl Provider for Local {
             steps.next(Action::Read, resource, "").await?;
             items.push(self.back_up(&stack, &state, class, expires_at).await?);
         }
-        if let Some(warning) = stack.backups().empty_warning(&items) {
-            steps.log(warning).await?;
-        }
         if state.deletes_expired_backups {
             for id in
                 stack.backups().delete_expired(&items).map_err(machine(Outcome::PartlyChanged))?
@@ -396,9 +393,6 @@ impl Provider for Local {
             move || backup_ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
         let found = blocking(verified).await?;
         let restored: Vec<_> = found.iter().map(|backup| backups.item(backup)).collect();
-        if let Some(warning) = backups.empty_warning(&restored) {
-            steps.log(warning).await?;
-        }
         let restore = Restore::new(&stack, &state, &found)?;
         if verify_only {
             return Ok(types::RestoreResult { restored, state: Some(state.store()?) });

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::time::SystemTime;
 
 use counterpart_core::formats::json_pointer;
+use counterpart_plugin_sdk::Call;
 use counterpart_plugin_sdk::Secret;
+use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::settings::{error, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use serde::Deserialize;
@@ -82,7 +84,7 @@ const RESERVED: [&str; 2] = ["DATA_DIR", "PORT"];
 
 impl Settings {
     /// Problems that the schema does not find.
-    pub(crate) fn problems(&self) -> Vec<Problem> {
+    pub(crate) fn problems(&self, call: &Call) -> Vec<Problem> {
         let mut problems = Vec::new();
         if self
             .title
@@ -116,7 +118,15 @@ impl Settings {
         }
         problems.extend(self.command_problems());
         problems.extend(self.variable_problems());
-        problems.extend(self.without_effect());
+        if self.command.is_some() && self.title.is_some() {
+            let message =
+                "`title` is ignored: it belongs to the list of notes, and `command` runs instead";
+            problems.push(warning("/title", "ignored", message));
+        }
+        // Earlier releases applied such settings, and those stacks must stay removable.
+        if self.command.is_none() && !Requests::from_call(call).as_applied {
+            problems.extend(self.needing_a_command());
+        }
         problems
     }
 
@@ -158,12 +168,7 @@ impl Settings {
         plain.chain(secret).filter_map(problem).collect()
     }
 
-    fn without_effect(&self) -> Vec<Problem> {
-        if self.command.is_some() {
-            let message =
-                "`title` is ignored: it belongs to the list of notes, and `command` runs instead";
-            return self.title.iter().map(|_| warning("/title", "ignored", message)).collect();
-        }
+    fn needing_a_command(&self) -> Vec<Problem> {
         let settings = [
             ("directory", self.directory.is_some()),
             ("env", !self.env.is_empty()),
@@ -174,11 +179,9 @@ impl Settings {
             ("stop_timeout_seconds", self.stop_timeout_seconds.is_some()),
         ];
         let ignored = |name| {
-            warning(
-                &format!("/{name}"),
-                "ignored",
-                &format!("`{name}` is ignored without `command`"),
-            )
+            let message =
+                format!("`{name}` has no effect without `command`; set that, or remove it");
+            error(&format!("/{name}"), "ignored", &message)
         };
         settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| ignored(name)).collect()
     }

@@ -120,7 +120,7 @@ impl Stack {
             retryable: true,
             ..Conflict::new(Outcome::NothingChanged, message)
         };
-        let created = counterpart_files::create_private_directory(&self.folder);
+        let created = counterpart_files::create_ignored_directory(&self.folder);
         let lock = created.and_then(|()| File::create(self.folder.join("operation.lock")));
         let lock =
             lock.map_err(|error| conflict(format!("the stack cannot be locked: {error}")))?;

@@ -23,8 +23,8 @@ pub const AS_APPLIED: &str = "x-as-applied";
 /// prints the warnings for `preview` and `destroy`, and discards the plan.
 pub const UNAPPLIED_EDITS: &str = "x-unapplied-edits";
 
-/// On `Destroy`, and on `Plan` together with [`UNAPPLIED_EDITS`]: the directory of the config file,
-/// from [`encode_directory`]. It's relative to the working directory, unless it's absolute.
+/// On `ValidateConfig`, `Plan` and `Destroy`: the directory of the config file, from
+/// [`encode_directory`]. It's relative to the working directory, unless it's absolute.
 pub const CONFIG_DIRECTORY: &str = "x-config-directory";
 
 /// Returns the value for [`CONFIG_DIRECTORY`]: the path in Base64, since metadata must be ASCII.
@@ -40,8 +40,8 @@ pub fn decode_directory(value: &str) -> Option<PathBuf> {
 /// A capability, and on `ValidateConfig`: the block is no configuration, but a JSON object with the
 /// present values of `!env` and `!file`, by their JSON pointers in the settings.
 ///
-/// The host sends it before it plans a stack or uses a stored plan. So the provider can keep these
-/// values out of its state.
+/// The host sends it before it checks settings or uses a stored plan. So the provider can keep
+/// these values out of its state, and tell them from literal text.
 pub const SUPPLIED_VALUES: &str = "x-supplied-values";
 
 /// A capability, and on `Preview`: renew the dependencies that the state pins. `Apply` of the same
@@ -72,7 +72,7 @@ pub const RECOVERY: &str = "x-recovery";
 pub const CORRECTABLE_IMPORTS: &str = "x-correctable-imports";
 
 /// The `rule` of a problem in an error of `Apply` whose message says how to [recover](RECOVERY).
-/// The host then omits its own advice, and warns other machines through its state.
+/// The host then omits its own advice, and refuses changes on every machine until then.
 pub const NEEDS_RECOVERY: &str = "x-needs-recovery";
 
 /// On `Backup`: other machines use the same state, and will list this backup.

@@ -24,7 +24,7 @@ pub(crate) async fn create(
     command: &[String],
 ) -> Result<BackupItem, BackupError> {
     let folder = folder(stack)
-        .and_then(|folder| counterpart_files::create_private_directory(&folder).map(|()| folder));
+        .and_then(|folder| counterpart_files::create_ignored_directory(&folder).map(|()| folder));
     let file =
         folder.map_err(machine("create the folder for backups"))?.join(Uuid::now_v7().to_string());
     let created = match run(stack, command, &file).await {

@@ -6,7 +6,7 @@ use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, checkpoint};
 use counterpart_tofu::{Error, Event, Plan, Variables};
 
-use crate::failure::{failure, interrupted};
+use crate::failure::{failure, interrupted, unchanged};
 use crate::reports::action;
 use crate::stack::{Stack, StackState};
 
@@ -26,6 +26,16 @@ impl Change<'_> {
         mut steps: Steps<S>,
     ) -> Result<(), ApplyError> {
         stack.folder.mark()?;
+        stack.collect_outcome().await.map_err(unchanged::<ApplyError>)?;
+        let before = stack.state.tofu_state().map_err(unchanged::<ApplyError>)?;
+        if let Self::Apply(plan) = self
+            && !plan.creations().is_empty()
+        {
+            stack.state.apply_id = Some(stack.folder.begin_apply()?);
+            stack.state.unrecorded = plan.creations().into_iter().map(str::to_owned).collect();
+            checkpoint(call, &stack.state).await?;
+        }
+
         let mut events = stack.workspace.events();
         let canceller = stack.workspace.canceller();
         let Stack { workspace, state, .. } = &mut *stack;
@@ -40,6 +50,9 @@ impl Change<'_> {
         };
         let relay = async {
             while let Some(event) = events.recv().await {
+                if let Event::State(written) = &event {
+                    state.unrecorded.retain(|it| !written.has_created(it, before.as_ref()));
+                }
                 // Nothing more may be created that no stored state would name.
                 if forward(event, call, state, &mut steps).await.is_err() {
                     canceller.cancel();
@@ -54,7 +67,8 @@ impl Change<'_> {
             }
             result => result,
         };
-        stack.collect_state().map_err(|error| failure::<ApplyError>(Outcome::Unknown, error))?;
+        let collected = stack.collect_outcome().await;
+        collected.map_err(|error| failure::<ApplyError>(Outcome::Unknown, error))?;
         if checkpoint(call, &stack.state).await? == Checkpoint::Stored {
             stack.folder.unmark();
         }

@@ -18,6 +18,7 @@ pub(crate) const MODULE: &str = "module";
 pub(crate) const BACKUPS: &str = "backups";
 const STACKS: &str = "stacks";
 const MARK: &str = "ahead-of-host";
+const APPLY_ID: &str = "apply-id";
 const KEY: &str = "fingerprint.key";
 
 /// Leaves time for the work itself within the 60 seconds that the contract gives to `Status`.
@@ -86,6 +87,18 @@ impl Folder {
         Ok(key)
     }
 
+    /// Returns a new ID for an apply, and remembers that it runs in this folder.
+    pub(crate) fn begin_apply(&self) -> Result<String, Upstream> {
+        let id = Uuid::new_v4().to_string();
+        fs::write(self.path.join(WORK).join(APPLY_ID), &id)
+            .map_err(machine("write to the folder of the stack"))?;
+        Ok(id)
+    }
+
+    pub(crate) fn apply_id(&self) -> Option<String> {
+        fs::read_to_string(self.path.join(WORK).join(APPLY_ID)).ok()
+    }
+
     pub(crate) fn is_ahead(&self) -> bool {
         self.path.join(MARK).exists()
     }
@@ -103,7 +116,7 @@ fn root() -> io::Result<PathBuf> {
 }
 
 async fn wait_for_lock(folder: &Path) -> io::Result<File> {
-    counterpart_files::create_private_directory(folder)?;
+    counterpart_files::create_ignored_directory(folder)?;
     // NFS locks only files that are open for writing.
     let lock = File::options().create(true).append(true).open(folder.join("lock"))?;
     let since = Instant::now();

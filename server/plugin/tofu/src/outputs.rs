@@ -1,5 +1,9 @@
 //! The outputs of a module as values of the contract.
 
+use std::collections::BTreeSet;
+
+use counterpart_core::formats::json_pointer;
+use counterpart_core::redaction::secret_forms;
 use counterpart_plugin_sdk::Secret;
 use counterpart_plugin_sdk::types::value::Kind;
 use counterpart_plugin_sdk::types::{ListValue, MapValue, Output, SecretOutput, Value, output};
@@ -24,11 +28,30 @@ pub(crate) fn state_file(text: String) -> Output {
 
 /// Removes the texts in a value from all later logs, events and errors.
 pub(crate) fn keep_secret(json: &Json) {
+    for (_, text) in texts(json, "").into_iter().filter(|(_, text)| text.len() >= MIN_SECRET) {
+        drop(Secret::new(text));
+    }
+}
+
+/// Whether a value contains one of the secrets, also if that is escaped or percent-encoded.
+pub(crate) fn has_secret(json: &Json, secrets: &BTreeSet<String>) -> bool {
+    let texts = texts(json, "");
+    let mut forms = secrets.iter().flat_map(|secret| secret_forms(secret, MIN_SECRET));
+    forms.any(|form| texts.iter().any(|(_, text)| text.contains(&form)))
+}
+
+/// The strings in a value, with their JSON pointers below `pointer`.
+pub(crate) fn texts<'j>(json: &'j Json, pointer: &str) -> Vec<(String, &'j str)> {
+    let below = |token: String, json| texts(json, &format!("{pointer}/{token}"));
     match json {
-        Json::String(text) if text.len() >= MIN_SECRET => drop(Secret::new(text.as_str())),
-        Json::Array(items) => items.iter().for_each(keep_secret),
-        Json::Object(entries) => entries.values().for_each(keep_secret),
-        _ => {}
+        Json::String(text) => vec![(pointer.to_owned(), text)],
+        Json::Array(items) => {
+            (0..).zip(items).flat_map(|(index, item)| below(index.to_string(), item)).collect()
+        }
+        Json::Object(entries) => {
+            entries.iter().flat_map(|(name, it)| below(json_pointer::escape(name), it)).collect()
+        }
+        _ => Vec::new(),
     }
 }
 

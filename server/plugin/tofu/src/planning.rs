@@ -10,7 +10,7 @@ use counterpart_tofu::{Layout, SecretSettings, State as TofuState};
 
 use crate::ephemeral::{Supplied, Withheld};
 use crate::folder::{Folder, WORK};
-use crate::settings;
+use crate::settings::{self, Checked};
 use crate::stack::StackState;
 
 pub(crate) async fn state(
@@ -20,12 +20,12 @@ pub(crate) async fn state(
 ) -> Result<StackState, PlanError> {
     let prior = match &request.prior_state {
         Some(file) if Requests::from_call(call).native_state => {
-            let mut state = with_present_module(request, supplied).await?;
+            let mut state = with_present_module(call, request, supplied).await?;
             state.set_tofu_state(&imported(request, &file.content).await?);
             return Ok(state);
         }
         Some(stored) => StackState::load(Some(stored))?,
-        None => return for_new_stack(request, supplied).await,
+        None => return for_new_stack(call, request, supplied).await,
     };
 
     if Requests::from_call(call).as_applied {
@@ -37,7 +37,7 @@ pub(crate) async fn state(
         state.secret_settings.note_replaced(earlier, &state.settings.variables);
         return Ok(state);
     }
-    let mut state = with_present_module(request, supplied).await?;
+    let mut state = with_present_module(call, request, supplied).await?;
     if prior.tofu_state().is_ok_and(|tofu| tofu.is_none_or(|it| it.resources().is_empty())) {
         refuse_ignored_states(&state)?;
     }
@@ -48,6 +48,8 @@ pub(crate) async fn state(
     state.module.pins = prior.module.pins;
     state.layout = prior.layout;
     state.tofu = prior.tofu;
+    state.unrecorded = prior.unrecorded;
+    state.apply_id = prior.apply_id;
     Ok(state)
 }
 
@@ -73,11 +75,37 @@ pub(crate) fn ignored(request: &PlanRequest) -> Option<Problem> {
     (!names.is_empty()).then(|| warning("", "ignored", &message))
 }
 
+/// Errors for settings such as `region`, if the module would use its own default of that name.
+fn overridden_by_defaults(request: &PlanRequest, checked: &Checked) -> Vec<Problem> {
+    let envelope = request.envelope.clone().unwrap_or_default();
+    let image = request.application.clone().unwrap_or_default().image;
+    let mut problems = Vec::new();
+    for (name, value) in
+        [("region", envelope.region), ("domain", envelope.domain), ("image", image)]
+    {
+        let has_other_default = checked.declared.iter().any(|variable| {
+            variable.name == name
+                && !variable.is_preset
+                && variable.default.as_ref().is_none_or(|default| *default != value)
+        });
+        let is_set = checked.state.settings.variables.contains_key(name);
+        if has_other_default && !is_set && !value.is_empty() {
+            let message = format!(
+                "the module would use its default `{name}` instead of `{value}`, since it only \
+                 gets `variables`; set `{name}` there too"
+            );
+            problems.push(error("/variables", "variable", &message));
+        }
+    }
+    problems
+}
+
 async fn for_new_stack(
+    call: &Call,
     request: &PlanRequest,
     supplied: &Supplied,
 ) -> Result<StackState, PlanError> {
-    let mut state = with_present_module(request, supplied).await?;
+    let mut state = with_present_module(call, request, supplied).await?;
     refuse_ignored_states(&state)?;
 
     let name = request.envelope.as_ref().map_or("", |envelope| &envelope.stack);
@@ -95,12 +123,20 @@ fn refuse_ignored_states(state: &StackState) -> Result<(), PlanError> {
 }
 
 async fn with_present_module(
+    call: &Call,
     request: &PlanRequest,
     supplied: &Supplied,
 ) -> Result<StackState, PlanError> {
     let checked = settings::check(request.target.as_ref()).await.map_err(invalid)?;
+    let mut mistakes = checked.mistakes(call, supplied);
+    mistakes.extend(overridden_by_defaults(request, &checked));
+    if !mistakes.is_empty() {
+        return Err(invalid(mistakes).into());
+    }
+
     let mut state = checked.state;
-    let pointers = supplied.pointers_in(&checked.ephemeral);
+    let ephemeral = checked.declared.into_iter().filter(|variable| variable.ephemeral);
+    let pointers = supplied.pointers_in(&Vec::from_iter(ephemeral.map(|variable| variable.name)));
     state.withheld = Withheld::take(&mut state.settings.variables, pointers);
     state.secret_settings = SecretSettings::new(supplied.pointers());
     Ok(state)

@@ -18,7 +18,7 @@ use counterpart_plugin_sdk::operations::{
 };
 use counterpart_plugin_sdk::preview::{self, FingerprintRequest, NAMES_MISSING};
 use counterpart_plugin_sdk::problem::{Conflict, Invalid};
-use counterpart_plugin_sdk::settings::read;
+use counterpart_plugin_sdk::settings::{read, warning};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::progress::Action;
@@ -27,6 +27,7 @@ use counterpart_plugin_sdk::{
     Call, Interrupted, Outcome, Profile, Provider, Receiver, State, TEARDOWN_NEEDS_DESTROY, method,
     output, version,
 };
+use counterpart_tofu::SecretSettings;
 
 use crate::change::Change;
 use crate::ephemeral::Supplied;
@@ -90,7 +91,15 @@ impl Provider for TofuProvider {
         } else if Requests::from_call(&call).as_applied {
             settings::check_for_applied_stack(block).await
         } else {
-            settings::check(block).await.map_or_else(|errors| errors, |checked| checked.warnings)
+            match settings::check(block).await {
+                Ok(checked) => {
+                    let mut problems = checked.mistakes(&call, &self.supplied);
+                    let states = checked.state.settings.ignored_states();
+                    problems.extend(states.map(|text| warning("/module", "state", &text)));
+                    problems
+                }
+                Err(errors) => errors,
+            }
         };
         Ok(types::ValidateConfigResponse { problems })
     }
@@ -255,8 +264,10 @@ impl Provider for TofuProvider {
         if let Err(refusal) = stack.workspace.check_recorded().await {
             steps.log(log(Level::Warn, "tofu", &refusal.to_string())).await?;
         }
+        stack.collect_outcome().await.map_err(failed)?;
         let Some(before) = stack.workspace.state().map_err(failed)? else {
-            return Ok(types::StackResult::default());
+            let state = Some(stack.state.store()?);
+            return Ok(types::StackResult { state, ..types::StackResult::default() });
         };
         let variables = stack.variables(&self.supplied).map_err(failed)?;
         let plan = stack.workspace.refresh(&variables).await.map_err(failed)?;
@@ -290,10 +301,19 @@ impl Provider for TofuProvider {
 
     async fn redacted_outputs(
         &self,
-        call: Call,
+        _: Call,
         request: types::OutputsRequest,
     ) -> Result<types::RedactedOutputsResponse, RedactedOutputsError> {
-        Ok(output::redacted(self.outputs(call, request).await?))
+        let state = StackState::open(request.envelope.as_ref(), request.plan.as_ref())?;
+        // Unlike the host, the state knows these even without the values of `!env` and `!file`.
+        let secrets = SecretSettings::default().texts(&state.settings.variables);
+        let all = state.outputs()?;
+        let converted = all.iter().map(|(name, output)| {
+            let mut output = output.clone();
+            output.sensitive |= outputs::has_secret(&output.value, &secrets);
+            (name.as_str(), outputs::convert(&output))
+        });
+        Ok(output::redacted(output::select(&request, converted)?))
     }
 
     async fn status(

@@ -1,5 +1,5 @@
 //! Lists and resolves the resources that an interrupted apply left unrecorded, for the host's
-//! `recover` command. The list is in the stack's directory, so only this machine has it.
+//! `recover` command.
 
 use std::path::Path;
 
@@ -88,7 +88,7 @@ pub(crate) async fn resolve(
         _ => return Err(Invalid::new(Outcome::NothingChanged, "invalid recovery request").into()),
     };
 
-    stack.collect_state().map_err(unknown)?;
+    stack.collect_outcome().await.map_err(unknown)?;
     if checkpoint(call, &stack.state).await? == Checkpoint::Stored {
         stack.folder.unmark();
     }

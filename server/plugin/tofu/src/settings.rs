@@ -3,14 +3,19 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_core::formats::json_pointer;
+use counterpart_plugin_sdk::Call;
+use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::settings::{error, read, warning};
 use counterpart_plugin_sdk::types::{Problem, TargetBlock};
+use counterpart_secret_names::{UNEXPANDED_SECRET, looks_like_reference};
 use counterpart_tofu::{
-    Commands, Error, Layout, SecretSettings, Snapshot, Tofu, Variable, Variables, local_states,
+    Commands, Error, Layout, SecretSettings, Snapshot, Tofu, Variable, Variables,
+    check_unambiguous, local_states,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::ephemeral::Withheld;
+use crate::ephemeral::{Supplied, Withheld};
+use crate::outputs::texts;
 use crate::stack::StackState;
 
 #[derive(Serialize, Deserialize)]
@@ -93,9 +98,35 @@ pub(crate) const SCHEMA: &str = r##"{
 pub(crate) struct Checked {
     /// The state of a new stack.
     pub(crate) state: StackState,
-    /// The names of the ephemeral variables.
-    pub(crate) ephemeral: Vec<String>,
-    pub(crate) warnings: Vec<Problem>,
+    pub(crate) declared: Vec<Variable>,
+}
+
+impl Checked {
+    /// Finds the inputs that wouldn't reach the module as their author meant them. Earlier releases
+    /// applied such settings, so these errors must never stop a removal.
+    pub(crate) fn mistakes(&self, call: &Call, supplied: &Supplied) -> Vec<Problem> {
+        let Settings { module, variables, .. } = &self.state.settings;
+        let base = Requests::from_call(call).config_directory.unwrap_or_default();
+        if let Err(cause) = check_unambiguous(module, &base) {
+            return problems(&cause);
+        }
+
+        let references = supplied.pointers();
+        let mut mistakes = Vec::from_iter(left_out(&self.state.module));
+        for variable in &self.declared {
+            let Some(value) = variables.get(&variable.name) else { continue };
+            let at = pointer(&variable.name);
+            for (inner, message) in variable.inexact_strings(value) {
+                mistakes.push(error(&format!("{at}{inner}"), "number", &message));
+            }
+            for (at, text) in texts(value, &at) {
+                if variable.sensitive && looks_like_reference(text) && !references.contains(&at) {
+                    mistakes.push(error(&at, "reference", UNEXPANDED_SECRET));
+                }
+            }
+        }
+        mistakes
+    }
 }
 
 /// Reads a block and its module, and checks the variables against it.
@@ -105,22 +136,19 @@ pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<Checked, Vec<Pr
     let checked = check_variables(&settings.module, &settings.variables).await;
     let declared = checked.map_err(|cause| join_missing(problems(&cause), &settings.variables))?;
 
-    let mut warnings = changed_numbers(&declared, &settings.variables);
-    warnings.extend(left_out(&module));
-    warnings.extend(settings.ignored_states().map(|text| warning("/module", "state", &text)));
-    let names = |is_wanted: fn(&Variable) -> bool| -> Vec<String> {
-        declared.iter().filter(|it| is_wanted(it)).map(|it| it.name.clone()).collect()
-    };
+    let sensitive = declared.iter().filter(|it| it.sensitive).map(|it| it.name.clone()).collect();
     let state = StackState {
         settings,
         module,
         layout: Layout::Checkout,
-        sensitive: names(|variable| variable.sensitive),
+        sensitive,
         withheld: Withheld::default(),
         secret_settings: SecretSettings::default(),
         tofu: None,
+        unrecorded: Vec::new(),
+        apply_id: None,
     };
-    Ok(Checked { state, ephemeral: names(|variable| variable.ephemeral), warnings })
+    Ok(Checked { state, declared })
 }
 
 /// The problems that stop a deletion, which does not use the user's present module. That module
@@ -146,35 +174,16 @@ fn read_module(folder: &Path) -> Result<Snapshot, Error> {
     Snapshot::read(folder)
 }
 
-/// An integer becomes the text that was written.
-fn changed_numbers(declared: &[Variable], variables: &Variables) -> Vec<Problem> {
-    let mut warnings = Vec::new();
-    for variable in declared {
-        let Some(value) = variables.get(&variable.name) else { continue };
-        let message = format!(
-            "variable `{}`: the module expects a string, and gets this number without trailing \
-             zeros, as \"15.1\" for 15.10; put it in quotes",
-            variable.name
-        );
-        for inner in variable.numbers_for_strings(value) {
-            if value.pointer(&inner).is_some_and(serde_json::Value::is_f64) {
-                warnings.push(warning(&(pointer(&variable.name) + &inner), "number", &message));
-            }
-        }
-    }
-    warnings
-}
-
 /// To store these files would change what the stacks of earlier releases receive.
 fn left_out(module: &Snapshot) -> Option<Problem> {
     let names: Vec<String> =
         module.left_out().iter().map(|path| format!("`{}`", path.display())).collect();
     let message = format!(
-        "OpenTofu will not find {}, since only the module and those that it calls are stored; \
-         move these files into the module's folder, or put a link to them there",
+        "OpenTofu wouldn't find {}, since only the module and those that it calls are stored; \
+         move or link these files into the module's directory, and change their paths",
         names.join(", ")
     );
-    (!names.is_empty()).then(|| warning("/module", "outside", &message))
+    (!names.is_empty()).then(|| error("/module", "outside", &message))
 }
 
 /// Returns the variables that the module declares.

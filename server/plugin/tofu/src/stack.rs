@@ -4,6 +4,10 @@
 //! it, or rejected a refresh. The exception is a change that was killed before its last checkpoint.
 //! Only the folder knows what OpenTofu has created since, so a mark in it lets the newer state win
 //! until the host has caught up.
+//!
+//! Other machines can't see that mark. So before an apply, the host stores the planned creations as
+//! unrecorded, and they block changes until the apply or an operator has accounted for them. Only
+//! the folder in which that apply ran can tell more, from OpenTofu's state and log.
 
 use counterpart_plugin_sdk::problem::Integrity;
 use counterpart_plugin_sdk::settings::warning;
@@ -39,6 +43,12 @@ pub(crate) struct StackState {
     pub(crate) secret_settings: SecretSettings,
     /// OpenTofu's state file.
     pub(crate) tofu: Option<String>,
+    /// The addresses that the latest apply may have created, and that `tofu` doesn't record.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) unrecorded: Vec<String>,
+    /// Identifies that apply, until another machine stores the state.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) apply_id: Option<String>,
 }
 
 impl State for StackState {}
@@ -133,6 +143,11 @@ impl Stack {
         }));
         let mut stack = Self { state, workspace, folder, _cancellation: cancellation };
         stack.take_state_of_host().map_err(unchanged::<E>)?;
+        if stack.state.apply_id.is_none() || stack.state.apply_id != stack.folder.apply_id() {
+            // A state that's stored here can replace the newer one in that apply's folder.
+            stack.state.apply_id = None;
+            stack.workspace.add_unrecorded(stack.state.unrecorded.clone());
+        }
         Ok(stack)
     }
 
@@ -163,6 +178,19 @@ impl Stack {
         let present = newer.unwrap_or(present);
         self.state.set_tofu_state(&present);
         Ok(present.resources().len())
+    }
+
+    /// Like [`collect_state`](Self::collect_state), and drops the unrecorded resources that this
+    /// folder has accounted for.
+    pub(crate) async fn collect_outcome(&mut self) -> Result<(), Error> {
+        // If the list can't be read, as on a full disk, the state must still reach the host.
+        let listed = self.workspace.unrecorded().await;
+        self.collect_state()?;
+        if let Ok(listed) = listed {
+            let is_listed = |address: &String| listed.iter().any(|it| it.address() == address);
+            self.state.unrecorded.retain(is_listed);
+        }
+        Ok(())
     }
 
     fn take_state_of_host(&mut self) -> Result<(), Error> {

@@ -41,13 +41,16 @@ pub(crate) struct Outputs {
 }
 
 impl Directory {
+    pub(crate) const DEFAULT_ROOT: &str = "directories";
+
     pub(crate) fn open(
         folder: &Path,
         secrets: Option<Secrets>,
         pause: Duration,
     ) -> Result<Self, Failure> {
-        let folder = std::fs::create_dir_all(folder).and_then(|()| folder.canonicalize());
-        let folder = folder?;
+        std::fs::create_dir_all(folder)?;
+        counterpart_files::ignore_unless_shared(folder, &[Self::DEFAULT_ROOT]);
+        let folder = folder.canonicalize()?;
         if let Some(secrets) = &secrets {
             mark_existing_keys(&folder, secrets)
                 .map_err(|error| Failure::in_file(&folder, &error))?;
@@ -59,6 +62,12 @@ impl Directory {
         let path = self.folder.join(target.safe_name());
         let note = path.with_extension("note");
         (path, note)
+    }
+
+    fn outputs(&self, target: &Target) -> Outputs {
+        let name = secret_name(&target.safe_name());
+        let key = self.secrets.as_ref().map(|secrets| secrets.url(&name));
+        Outputs { path: self.paths(target).0, key }
     }
 
     /// Without the folder, for example because a disk is not mounted, it is unknown which
@@ -136,8 +145,9 @@ impl Resource for Directory {
     type Settings = Settings;
     type Outputs = Outputs;
 
-    async fn plan(&self, _: &Target, settings: &Settings) -> Result<(), Failure> {
-        parse_mode(settings).map(|_| ())
+    async fn plan(&self, target: &Target, settings: &Settings) -> Result<(), Failure> {
+        parse_mode(settings)?;
+        target.report_unchanged_outputs(&self.outputs(target))
     }
 
     async fn plan_removal(&self, target: &Target) -> Result<Option<String>, Failure> {
@@ -161,16 +171,11 @@ impl Resource for Directory {
             Some(text) => fs::write(&note, text).await?,
             None => unless(ErrorKind::NotFound, fs::remove_file(&note).await).map(|_| ())?,
         }
-        let key = match &self.secrets {
-            Some(secrets) => {
-                let name = secret_name(&target.safe_name());
-                secrets.get_or_create(&name).await?;
-                fs::write(self.mark(target), "").await?;
-                Some(secrets.url(&name))
-            }
-            None => None,
-        };
-        Ok(Outputs { path, key })
+        if let Some(secrets) = &self.secrets {
+            secrets.get_or_create(&secret_name(&target.safe_name())).await?;
+            fs::write(self.mark(target), "").await?;
+        }
+        Ok(self.outputs(target))
     }
 
     async fn remove(&self, target: &Target) -> Result<(), Failure> {

@@ -8,7 +8,6 @@ mod broken;
 mod command;
 mod directory;
 mod postgres;
-mod private_directory;
 mod secrets;
 mod tofu;
 

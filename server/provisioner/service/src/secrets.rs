@@ -5,14 +5,14 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use counterpart_files::{remove_partial_files, write_durably};
+use counterpart_files::{
+    create_private_directory, ignore_unless_shared, remove_partial_files, write_durably,
+};
 use counterpart_provisioner_starter::{Failure, SecretUrl};
 use ring::rand::{SecureRandom, SystemRandom};
 use ring::{digest, hmac, pbkdf2};
 use tokio::fs;
 use tokio::task::spawn_blocking;
-
-use crate::private_directory;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Secrets {
@@ -29,8 +29,10 @@ pub(crate) enum Stored {
 }
 
 impl Secrets {
+    pub(crate) const DEFAULT_DIRECTORY: &str = "secrets";
+
     pub(crate) fn open(folder: PathBuf, url: SecretUrl) -> Result<Self, Failure> {
-        private_directory::create(&folder).map_err(|error| Failure::in_file(&folder, &error))?;
+        create_directory(&folder).map_err(|error| Failure::in_file(&folder, &error))?;
         Ok(Self { folder, url })
     }
 
@@ -43,11 +45,13 @@ impl Secrets {
         self.url.join(name)
     }
 
-    /// Whether a text contains the address of a module's sensitive output.
-    pub(crate) fn has_output_address(&self, text: &str) -> bool {
+    /// Whether a text contains the address of a sensitive output, a key or a password.
+    pub(crate) fn has_address(&self, text: &str) -> bool {
         let sample = self.url("_");
         let folder = sample.as_str().strip_suffix('_').unwrap_or_default();
-        text.split_once(folder).is_some_and(|(_, rest)| rest.contains(".output"))
+        text.split_once(folder).is_some_and(|(_, rest)| {
+            [".output", "directory_", "postgres_"].iter().any(|part| rest.contains(part))
+        })
     }
 
     /// The file of a secret. The path is absolute, so that a message reveals a wrong working
@@ -118,7 +122,7 @@ impl Secrets {
     }
 
     pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
-        private_directory::create(&self.folder)?;
+        create_directory(&self.folder)?;
         let path = self.folder.join(name);
         let secret = secret.to_owned();
         let write = move || {
@@ -127,6 +131,12 @@ impl Secrets {
         };
         spawn_blocking(write).await?
     }
+}
+
+fn create_directory(directory: &Path) -> io::Result<()> {
+    create_private_directory(directory)?;
+    ignore_unless_shared(directory, &[Secrets::DEFAULT_DIRECTORY]);
+    Ok(())
 }
 
 /// Editors add line ends, which are no part of the secret.

@@ -1,8 +1,8 @@
 //! Refuses callers without the token, before their request is routed or its body is read.
 //!
-//! Without a token, it refuses requests from web pages on other machines. A page can reach a
-//! loopback port through DNS rebinding, but browsers then name it in `Origin`. `Host` isn't
-//! checked, because local proxies preserve it.
+//! Without a token, it refuses requests that a proxy has forwarded, and those from web pages on
+//! other machines. A page can reach a loopback port through DNS rebinding, but browsers then name
+//! it in `Origin`. A proxy that adds no header can't be detected.
 //!
 //! The contract has no security scheme, so this is a layer around the generated service. The pages
 //! for operators, such as `/readyz`, do not pass through it.
@@ -12,7 +12,7 @@ use counterpart::server::Service;
 use counterpart_core::formats::ip_address::is_loopback;
 use counterpart_process::Operations;
 use http::header::{AUTHORIZATION, CONNECTION, CONTENT_TYPE, ORIGIN, WWW_AUTHENTICATE};
-use http::{HeaderMap, HeaderValue, Request, Response, StatusCode, Uri};
+use http::{HeaderMap, HeaderName, HeaderValue, Request, Response, StatusCode, Uri};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
@@ -21,8 +21,9 @@ use crate::token::Token;
 
 pub(crate) struct Authenticated {
     pub(crate) service: Service,
-    /// Without one, every caller is admitted except web pages from other machines.
     pub(crate) token: Option<Token>,
+    /// Whether forwarded requests are admitted even without a token.
+    pub(crate) allows_proxies: bool,
 }
 
 impl Operations for Authenticated {
@@ -32,6 +33,12 @@ impl Operations for Authenticated {
             Some(token) => {
                 check(token, headers).map_err(|detail| (StatusCode::UNAUTHORIZED, detail))
             }
+            None if !self.allows_proxies && is_forwarded(headers) => Err((
+                StatusCode::FORBIDDEN,
+                "this provisioner has no token, so it refuses requests through a proxy; set \
+                 COUNTERPART_PROVISIONER_TOKEN, or, if the proxy authenticates callers, pass \
+                 `--allow-anonymous-callers`",
+            )),
             None => check_origin(headers).map_err(|detail| (StatusCode::FORBIDDEN, detail)),
         };
         match checked {
@@ -56,6 +63,12 @@ fn check(token: &Token, headers: &HeaderMap) -> Result<(), &'static str> {
     } else {
         Err("the bearer token doesn't match this provisioner's token")
     }
+}
+
+fn is_forwarded(headers: &HeaderMap) -> bool {
+    headers.keys().map(HeaderName::as_str).any(|name| {
+        name.starts_with("x-forwarded-") || ["forwarded", "via", "x-real-ip"].contains(&name)
+    })
 }
 
 fn check_origin(headers: &HeaderMap) -> Result<(), &'static str> {

@@ -34,7 +34,7 @@ pub struct Details {
     pub forgotten: Vec<String>,
     /// Set it if the address of a secret would be used as if it were the secret. It lists the
     /// settings that are known to have such an address; the control plane adds those that refer to
-    /// a sensitive output, and warns.
+    /// a sensitive output. It refuses a change if such a setting is sensitive, and warns otherwise.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_addresses: Option<Vec<String>>,
     /// The outputs that an update is certain to leave as they are, with the values that it will

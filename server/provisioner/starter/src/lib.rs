@@ -80,7 +80,7 @@ pub use details::Details;
 pub use dynamic::{DynamicResource, Inspected, Planned};
 pub use effect::Effect;
 pub use operations::Operations;
-pub use program::{ServerFlags, run};
+pub use program::{ServerFlags, default_database, run};
 pub use provisioner_service::Provisioner;
 pub use readiness::Readiness;
 pub use resource::{DAMAGE, Resource};

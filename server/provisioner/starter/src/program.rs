@@ -45,10 +45,10 @@ pub struct ServerFlags {
     #[arg(long, env = "COUNTERPART_LISTEN", hide_env_values = true, value_name = "ADDRESS")]
     #[arg(default_value = "127.0.0.1:8080")]
     listen: String,
-    /// Database for background operations. Created if missing
+    /// Database for background operations. Created if missing [default:
+    /// `.provisioner/provisioner.db`, or `provisioner.db` if that exists]
     #[arg(long, env = "COUNTERPART_DATABASE", hide_env_values = true, value_name = "FILE")]
-    #[arg(default_value = "provisioner.db")]
-    database: PathBuf,
+    database: Option<PathBuf>,
     /// Log format on stderr: `text` or `json`
     #[arg(
         long,
@@ -60,8 +60,8 @@ pub struct ServerFlags {
     log: String,
     #[command(flatten)]
     token: TokenFlag,
-    /// Listen on a non-loopback address without a token. Anyone who can connect can then remove
-    /// resources
+    /// Without a token, listen on a non-loopback address, or accept requests through a proxy.
+    /// Anyone who can connect can then remove resources
     #[arg(long, env = "COUNTERPART_ALLOW_ANONYMOUS_CALLERS", hide_env_values = true)]
     allow_anonymous_callers: bool,
     #[command(flatten)]
@@ -96,6 +96,14 @@ pub fn run<Own: clap::Args>(
     ))
 }
 
+/// The database if `--database` isn't set. It holds settings with their secrets, so it has a
+/// directory that Git ignores, unless a release up to 0.2.0 has started in this directory.
+pub fn default_database() -> &'static Path {
+    // The list of module resources belongs to the database, and still matters if that is lost.
+    let is_old = ["provisioner.db", "provisioner.db.modules"].map(Path::new).map(Path::exists);
+    Path::new(if is_old.contains(&true) { "provisioner.db" } else { ".provisioner/provisioner.db" })
+}
+
 impl ServerFlags {
     /// Starts the log and a Tokio runtime, and runs a command in it.
     ///
@@ -112,19 +120,30 @@ impl ServerFlags {
         command: impl AsyncFnOnce(&Self) -> CommandResult,
     ) -> CommandResult {
         // A mistake must end the program before it resumes any work.
-        log::start(self.settings()?.log);
-        check_variables::<CommandLine<Own>>(TOKEN_VARIABLES)?;
+        let settings = self.settings()?;
+        log::start(settings.log);
+        let checked = check_variables::<CommandLine<Own>>(TOKEN_VARIABLES);
+        // With a token, a similar variable opens nothing. It may be meant for the control plane.
+        if settings.token.is_none() {
+            checked?;
+        }
         tokio::runtime::Runtime::new()?.block_on(command(self))
     }
 
     /// The file of the database of operations.
     pub fn database(&self) -> &Path {
-        &self.database
+        self.database.as_deref().unwrap_or_else(|| default_database())
     }
 
     /// Opens the database of operations.
     pub async fn operations(&self) -> Result<Operations, Failure> {
-        Operations::open(&self.database).await
+        let directory = counterpart_files::directory(self.database());
+        if self.database.is_none() {
+            counterpart_files::create_private_directory(directory)
+                .map_err(|error| Failure::in_file(directory, &error))?;
+        }
+        counterpart_files::ignore_unless_shared(directory, &[".provisioner"]);
+        Operations::open(self.database()).await
     }
 
     /// Serves until SIGTERM or SIGINT, and then completes running requests. Work that is not
@@ -140,7 +159,8 @@ impl ServerFlags {
         })?;
         let address = listener.local_addr()?;
         let limits = limits_for(&service);
-        let service = Authenticated { service, token };
+        let service =
+            Authenticated { service, token, allows_proxies: self.allow_anonymous_callers };
         let document = ApiDocument::new(DOCUMENT)?;
         let metrics = Metrics::new(|_| {});
         let application = Application { service, document, probe, metrics, limits };

@@ -3,9 +3,12 @@
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart::Uuid;
+use counterpart_process::Failure;
+use serde::Serialize;
 use sha2::{Digest, Sha256};
 
 use crate::details::Details;
+use crate::settings::to_properties;
 use crate::text;
 
 /// The resource that a call is about.
@@ -101,6 +104,15 @@ impl Target {
     /// Adds a longer text, warnings and the affected parts to a plan. Call it once while you plan.
     pub fn report_details(&self, details: Details) {
         self.reported_details.get_or_init(|| details);
+    }
+
+    /// Tells the control plane which outputs an update is certain to keep, so that the resources
+    /// which refer to them need no change. Call it while you plan, in place of
+    /// [`report_details`](Self::report_details).
+    pub fn report_unchanged_outputs(&self, outputs: &impl Serialize) -> Result<(), Failure> {
+        let unchanged_outputs = to_properties(outputs)?;
+        self.report_details(Details { unchanged_outputs, ..Details::default() });
+        Ok(())
     }
 
     /// While a saved plan is applied, the fingerprint that was reported for it. Fail without a

@@ -113,10 +113,29 @@ pub fn create_private_directory(directory: &Path) -> io::Result<()> {
     builder.create(directory)
 }
 
-/// Tells Git to ignore everything in a directory, unless it already has a `.gitignore`.
+/// Creates a [private directory](create_private_directory) that Git ignores.
 ///
 /// Only use it for a directory that can't hold the user's own files.
-pub fn ignore_in_git(directory: &Path) -> io::Result<()> {
+pub fn create_ignored_directory(directory: &Path) -> io::Result<()> {
+    create_private_directory(directory)?;
+    ignore_in_git(directory)
+}
+
+/// Tells Git to ignore a directory that the user has chosen, unless it holds their own files. Call
+/// it before you fill the directory.
+///
+/// It's taken to hold none if it's empty, or has one of the program's default names. The working
+/// directory `.` is never ignored.
+pub fn ignore_unless_shared(directory: &Path, default_names: &[&str]) {
+    let Some(name) = directory.file_name() else { return };
+    let is_empty = || fs::read_dir(directory).is_ok_and(|mut entries| entries.next().is_none());
+    if default_names.iter().any(|default| name == *default) || is_empty() {
+        // It may be mounted read-only.
+        let _ = ignore_in_git(directory);
+    }
+}
+
+fn ignore_in_git(directory: &Path) -> io::Result<()> {
     let path = directory.join(".gitignore");
     // A crash can leave the file empty.
     if path.metadata().is_ok_and(|file| file.len() > 0) {
@@ -160,6 +179,22 @@ mod tests {
         }
         assert_eq!(decoded(b"caf\xe9").unwrap_err(), "not valid UTF-8");
         assert_eq!(decoded(b"\xff\xfea\0b").unwrap_err(), "not valid UTF-16LE");
+    }
+
+    #[test]
+    fn git_ignores_a_directory_unless_it_holds_the_users_files() {
+        let root = tempfile::tempdir().unwrap();
+        for (name, has_file, is_ignored) in
+            [("empty", false, true), ("./secrets/", true, true), ("shared", true, false)]
+        {
+            let directory = root.path().join(name);
+            fs::create_dir(&directory).unwrap();
+            if has_file {
+                fs::write(directory.join("notes"), "").unwrap();
+            }
+            ignore_unless_shared(&directory, &["secrets"]);
+            assert_eq!(directory.join(".gitignore").exists(), is_ignored, "{name}");
+        }
     }
 
     #[test]

@@ -9,7 +9,17 @@
 
 #![warn(missing_docs)]
 
+mod look_alikes;
+#[cfg(feature = "patterns")]
+mod patterns;
+
 use std::ops::Range;
+
+pub use self::look_alikes::{
+    UNEXPANDED_SECRET, has_reference_as_password, is_variable_name, looks_like_reference,
+};
+#[cfg(feature = "patterns")]
+pub use self::patterns::redact_patterns;
 
 /// A name is that of a secret if it contains one of these, in any case. `_` also matches `-`, `.`
 /// and nothing.

@@ -29,6 +29,8 @@ const MIN_SPACE: usize = 64 * 1024;
 #[derive(Debug)]
 pub(crate) struct Folder {
     pub(crate) root: PathBuf,
+    /// The unrecorded resources that only the caller knows of. They aren't stored here.
+    pub(crate) unrecorded_elsewhere: Vec<String>,
     lock: File,
 }
 
@@ -43,7 +45,7 @@ impl Folder {
         let since = Instant::now();
         loop {
             match lock.try_lock() {
-                Ok(()) => return Ok(Self { root, lock }),
+                Ok(()) => return Ok(Self { root, unrecorded_elsewhere: Vec::new(), lock }),
                 Err(TryLockError::WouldBlock) if since.elapsed() < limit => {}
                 Err(TryLockError::WouldBlock) => return Err(Error::Busy),
                 Err(TryLockError::Error(error)) => return Err(error).at(&path),
@@ -60,7 +62,9 @@ impl Folder {
 
     /// A second handle, which keeps the lock too.
     pub(crate) fn try_clone(&self) -> Result<Self, Error> {
-        Ok(Self { root: self.root.clone(), lock: self.lock.try_clone().at(&self.path(LOCK))? })
+        let lock = self.lock.try_clone().at(&self.path(LOCK))?;
+        let unrecorded_elsewhere = self.unrecorded_elsewhere.clone();
+        Ok(Self { root: self.root.clone(), unrecorded_elsewhere, lock })
     }
 
     pub(crate) fn path(&self, name: &str) -> PathBuf {

@@ -57,7 +57,7 @@ pub use plan::{Action, Change, Effect, Plan};
 pub use process::Canceller;
 pub use program::Tofu;
 pub use secret_settings::SecretSettings;
-pub use snapshot::{Snapshot, is_configuration, is_skipped};
+pub use snapshot::{Snapshot, check_unambiguous, is_configuration, is_skipped};
 pub use state::{Import, Output, Outputs, State};
 pub use unrecorded::{RecoveryCommand, Unrecorded, check_recorded};
 pub use variables::{Variable, Variables};

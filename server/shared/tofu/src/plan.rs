@@ -185,7 +185,7 @@ impl Plan {
     }
 
     /// The addresses of the resources that are created or replaced.
-    pub(crate) fn creations(&self) -> Vec<&str> {
+    pub fn creations(&self) -> Vec<&str> {
         self.changes
             .iter()
             .filter(|change| matches!(change.action, Action::Create | Action::Replace))

@@ -172,7 +172,7 @@ impl State {
     }
 
     /// Returns true if this state has an object at `address` that's new since the state `before`.
-    pub(crate) fn has_created(&self, address: &str, before: Option<&Self>) -> bool {
+    pub fn has_created(&self, address: &str, before: Option<&Self>) -> bool {
         let mut objects = self.objects.iter().filter(|object| object.address == address);
         objects.any(|object| before.is_none_or(|before| !self.has_inherited(object, before)))
     }

@@ -50,6 +50,8 @@ enum Progress {
     Finished {
         log: PathBuf,
     },
+    /// The log isn't on this machine.
+    Unknown,
 }
 
 impl Unrecorded {
@@ -63,6 +65,7 @@ impl Unrecorded {
         let progress = match &self.progress {
             Progress::Planned => "no start logged".to_owned(),
             Progress::Started => "creation started".to_owned(),
+            Progress::Unknown => "planned; this machine has no log of it".to_owned(),
             Progress::Finished { log } => format!("created; see `{}` for its ID", log.display()),
         };
         if self.is_replacement {
@@ -141,7 +144,7 @@ impl RecoveryCommand {
     }
 
     /// Puts the way out first, since callers cut off long messages.
-    fn explain(&self, heading: &str, unrecorded: &[Unrecorded], room: Room) -> String {
+    fn explain(&self, unrecorded: &[Unrecorded], room: Room) -> String {
         let manual_steps = "import the resources that were created, then delete the list";
         let way_out = self.0.as_deref().unwrap_or(manual_steps);
         let naming = |count: usize| {
@@ -152,7 +155,10 @@ impl RecoveryCommand {
                 more => format!(" and {more} more"),
             };
             let names = names.join(", ");
-            format!("an apply was interrupted; to recover, {way_out}; {heading}: {names}{rest}")
+            format!(
+                "an apply was interrupted; to recover, {way_out}; these unrecorded resources may \
+                 exist: {names}{rest}"
+            )
         };
 
         let mut candidates = (2..=room.names).rev().map(naming);
@@ -162,6 +168,12 @@ impl RecoveryCommand {
 }
 
 impl Workspace {
+    /// Treats these addresses as [unrecorded](Self::unrecorded) too, for as long as this workspace
+    /// is open. They come from an apply that was interrupted on another machine.
+    pub fn add_unrecorded(&mut self, addresses: Vec<String>) {
+        self.folder.unrecorded_elsewhere = addresses;
+    }
+
     /// Lists the resources that block changes after an interrupted apply, with the creations that
     /// are known to have started first.
     pub async fn unrecorded(&mut self) -> Result<Vec<Unrecorded>, Error> {
@@ -199,9 +211,11 @@ impl Folder {
         let resources = resources.join(", ");
         // Not a warning, which a plugin host would print in addition to the error.
         tracing::info!(list = %list.display(), resources, "unrecorded resources block changes");
-        let text = command.explain("these unrecorded resources may exist", &unrecorded, IN_REFUSAL);
-        let list = list.display();
-        Err(Error::State(format!("{text}; the full list is only on this machine, in `{list}`")))
+        let mut text = command.explain(&unrecorded, IN_REFUSAL);
+        if list.exists() {
+            text.push_str(&format!("; the full list is in `{}`", list.display()));
+        }
+        Err(Error::State(text))
     }
 
     /// Adds the way out to an apply's error, if that apply left resources unrecorded.
@@ -211,9 +225,7 @@ impl Folder {
             return error;
         }
 
-        let heading =
-            "don't apply elsewhere, since the list of unrecorded resources is only on this machine";
-        let text = command.explain(heading, &unrecorded, IN_FAILED_APPLY);
+        let text = command.explain(&unrecorded, IN_FAILED_APPLY);
         match error {
             Error::Failed(diagnostics) => Error::Failed(format!("{text}; cause: {diagnostics}")),
             // This cause is short, and has to be fixed first, as with a full disk.
@@ -254,31 +266,41 @@ impl Folder {
         self.write(UNRECORDED, lines.join("\n").as_bytes())
     }
 
-    pub(crate) fn remove_unrecorded(&self, address: &str) -> Result<(), Error> {
+    pub(crate) fn remove_unrecorded(&mut self, address: &str) -> Result<(), Error> {
+        self.unrecorded_elsewhere.retain(|other| other != address);
         let mut entries = self.unrecorded()?;
-        entries.retain(|entry| entry.address != address);
+        entries.retain(|entry| entry.address != address && entry.progress != Progress::Unknown);
         self.write_unrecorded(&entries)
     }
 
     /// Reads the list, and adds what the state and the log say about each entry.
     fn unrecorded(&self) -> Result<Vec<Unrecorded>, Error> {
-        let Some(list) = self.read(UNRECORDED)? else { return Ok(Vec::new()) };
+        let list = self.read(UNRECORDED)?.unwrap_or_default();
+        if list.is_empty() && self.unrecorded_elsewhere.is_empty() {
+            return Ok(Vec::new());
+        }
         let state = State::read(&self.root).ok().flatten();
         let recorded = state.as_ref().map_or_default(State::resources);
         let finished = self.interrupted_creations()?.finished;
 
-        let parse = |line: &str| {
-            let (address, progress) = match line.strip_suffix(NOT_STARTED) {
-                Some(address) => (address, Progress::Planned),
-                None if finished.contains_key(line) => {
-                    (line, Progress::Finished { log: self.path(KEPT_LOG) })
-                }
-                None => (line, Progress::Started),
-            };
+        let entry = |address: &str, progress| {
             let is_replacement = recorded.iter().any(|recorded| recorded == address);
             Unrecorded { address: address.to_owned(), progress, is_replacement }
         };
+        let parse = |line: &str| match line.strip_suffix(NOT_STARTED) {
+            Some(address) => entry(address, Progress::Planned),
+            None if finished.contains_key(line) => {
+                entry(line, Progress::Finished { log: self.path(KEPT_LOG) })
+            }
+            None => entry(line, Progress::Started),
+        };
         let list = String::from_utf8_lossy(&list);
-        Ok(list.lines().filter(|line| !line.is_empty()).map(parse).collect())
+        let mut entries: Vec<_> = list.lines().filter(|line| !line.is_empty()).map(parse).collect();
+        for address in &self.unrecorded_elsewhere {
+            if entries.iter().all(|own| own.address != *address) {
+                entries.push(entry(address, Progress::Unknown));
+            }
+        }
+        Ok(entries)
     }
 }

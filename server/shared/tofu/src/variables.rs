@@ -19,6 +19,7 @@ pub type Variables = Map<String, Value>;
 /// A `variable` block of the root module.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub struct Variable {
     /// The label of the block.
     pub name: String,
@@ -27,6 +28,8 @@ pub struct Variable {
     /// Whether settings must have it. Not if it has a default, or may get a value from `TF_VAR_…`
     /// or a `.tfvars` file.
     pub required: bool,
+    /// Whether `TF_VAR_…` or a `.tfvars` file of the module sets it.
+    pub is_preset: bool,
     /// Whether it is `sensitive` or `ephemeral`.
     pub sensitive: bool,
     /// Whether it is `ephemeral`, so that OpenTofu stores its value nowhere.
@@ -38,10 +41,16 @@ pub struct Variable {
 }
 
 impl Variable {
-    /// The JSON pointers of the numbers in a value that OpenTofu converts to strings. Such a string
-    /// need not be what the user has written: `15.10` in YAML becomes `"15.1"`.
-    pub fn numbers_for_strings(&self, value: &Value) -> Vec<String> {
-        numbers_for_strings(&self.schema, value, "")
+    /// Finds the numbers with a fraction that OpenTofu would convert to strings, as JSON pointers
+    /// with an error each. JSON has lost their spelling, so `1.30` would become `"1.3"`.
+    pub fn inexact_strings(&self, value: &Value) -> Vec<(String, String)> {
+        let message = format!(
+            "variable `{}` expects a string, but this number would lose trailing zeros, as in \
+             \"1.3\" for 1.30; put it in quotes",
+            self.name
+        );
+        let pointers = numbers_for_strings(&self.schema, value, "");
+        pointers.into_iter().map(|pointer| (pointer, message.clone())).collect()
     }
 }
 
@@ -55,6 +64,7 @@ pub(crate) fn parse(shown: &[u8]) -> Result<Vec<Variable>, Error> {
             name: name.clone(),
             description: block["description"].as_str().map(str::to_owned),
             required: block["required"] == true,
+            is_preset: false,
             sensitive,
             ephemeral: block["ephemeral"] == true,
             default: block.get("default").filter(|_| !sensitive).cloned(),
@@ -97,8 +107,16 @@ pub(crate) fn check_supplied(error: &str) -> Result<(), Error> {
     if problems.is_empty() { Ok(()) } else { Err(Error::Settings(problems)) }
 }
 
+/// Whether the text of a `.tfvars` or `.tfvars.json` file appears to set a variable.
+pub(crate) fn assigns(text: &str, name: &str) -> bool {
+    if let Ok(values) = serde_json::from_str::<Variables>(text) {
+        return values.contains_key(name);
+    }
+    text.lines().any(|line| line.split_once('=').is_some_and(|(left, _)| left.trim() == name))
+}
+
 fn numbers_for_strings(schema: &Value, value: &Value, pointer: &str) -> Vec<String> {
-    if value.is_number() && schema["type"] == "string" {
+    if value.is_f64() && schema["type"] == "string" {
         return vec![pointer.to_owned()];
     }
 

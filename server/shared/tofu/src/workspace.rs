@@ -350,9 +350,12 @@ impl Workspace {
 
     fn declared(&self) -> Result<Vec<Variable>, Error> {
         let mut declared = variables::parse(&self.folder.read(DECLARATIONS)?.unwrap_or_default())?;
-        let has_values = copy::has_values(&self.module);
+        let files = copy::read_values_files(&self.module);
         for variable in &mut declared {
-            variable.required &= !has_values && self.tofu.preset(&variable.name).is_none();
+            variable.is_preset = self.tofu.preset(&variable.name).is_some()
+                || files.iter().any(|text| variables::assigns(text, &variable.name));
+            // OpenTofu has the last word on what a file sets.
+            variable.required &= files.is_empty() && !variable.is_preset;
         }
         Ok(declared)
     }

@@ -6,6 +6,8 @@ use std::env::{self, VarError};
 use std::fs::File;
 use std::path::Path;
 
+use counterpart_secret_names::is_variable_name;
+
 use crate::{Problem, Tagged};
 
 /// Largest file with a secret, in MiB.
@@ -57,29 +59,6 @@ impl External {
     }
 }
 
-/// Whether other programs would replace a part of the text by a variable.
-///
-/// `$NAME` counts only as a whole value, since shell commands contain it on purpose.
-pub fn looks_like_reference(text: &str) -> bool {
-    let encloses = |open, close| {
-        text.split_once(open).is_some_and(|(_, rest): (_, &str)| rest.contains(close))
-    };
-    let is_whole = |(open, close)| {
-        let name = text.strip_prefix(open).and_then(|rest: &str| rest.strip_suffix(close));
-        name.is_some_and(is_variable_name)
-    };
-    encloses("${", "}")
-        || text.starts_with("{{") && text.ends_with("}}")
-        || ["!env ", "!file "].iter().any(|tag| text.starts_with(tag))
-        || [("$", ""), ("$(", ")"), ("%", "%"), ("env:", "")].into_iter().any(is_whole)
-}
-
-fn is_variable_name(text: &str) -> bool {
-    text.starts_with(|first: char| !first.is_ascii_digit())
-        && !["null", "Null", "NULL"].contains(&text)
-        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
-}
-
 fn read_variable(name: &str) -> Result<String, String> {
     env::var(name).map_err(|error| match error {
         VarError::NotPresent => "is not set".to_owned(),
@@ -120,27 +99,6 @@ mod tests {
         ] {
             std::fs::write(file.path(), content).unwrap();
             assert_eq!(read_file(file.path()), expected.map(str::to_owned).map_err(str::to_owned));
-        }
-    }
-
-    #[test]
-    fn the_references_of_other_programs_are_recognized() {
-        for text in [
-            "${A}",
-            "db://a:${B:-c}@d",
-            "${{ secrets.A }}",
-            "$A",
-            "$(A)",
-            "%A%",
-            "{{ a }}",
-            "env:A",
-            "!env A",
-        ] {
-            assert!(looks_like_reference(text), "{text}");
-        }
-        for text in ["", "$", "$5", "100%", "%%", "{port}", "exec app --port $PORT", "$2b$12$hash"]
-        {
-            assert!(!looks_like_reference(text), "{text}");
         }
     }
 }

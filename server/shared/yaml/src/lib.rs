@@ -24,7 +24,7 @@ mod node;
 mod problem;
 mod reader;
 
-pub use self::external::{External, looks_like_reference};
+pub use self::external::External;
 pub use self::node::{Entry, Node, Tagged, Value};
 pub use self::problem::{Position, Problem, Severity};
 pub use self::reader::{ReadOptions, read_top_level};

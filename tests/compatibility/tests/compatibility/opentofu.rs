@@ -17,7 +17,7 @@ use counterpart_test_support::tofu::offline;
 use serde_json::Value;
 
 use crate::sample::Sample;
-use crate::stored_data::{APPLY_SAVED_PLAN, PLUGIN_HOST, install_provider};
+use crate::stored_data::{APPLY_SAVED_PLAN, PLUGIN_HOST, check_state, install_provider};
 
 /// `None` if OpenTofu is not installed.
 fn open(name: &str) -> Option<Sample> {
@@ -71,6 +71,29 @@ fn the_plugin_host_applies_a_saved_plan_for_a_module() {
     sample.run(&format!("{PLUGIN_HOST} {APPLY_SAVED_PLAN}"));
     check_replacement(&before, &stack_outputs(&sample));
     sample.run(&format!("{PLUGIN_HOST} destroy demo --yes"));
+}
+
+/// The release applied a literal `${PASSWORD}`, `1.30` for a string, a `region` that the module
+/// didn't get, and a path outside the module.
+#[test]
+fn a_stack_whose_settings_are_now_errors_is_not_stranded() {
+    let Some(sample) = with_tofu(Sample::open("29296e9e", "plugins-mistakes")) else { return };
+    check_state(&sample, "counterpart-plugins");
+    install_provider(&sample, "counterpart-provider-tofu", "tofu");
+    let refused = sample.command(&format!("{PLUGIN_HOST} apply demo --yes")).output().unwrap();
+    assert_eq!(refused.status.code(), Some(2), "{refused:?}");
+
+    assert_eq!(stack_outputs(&sample)["release"], "1.3");
+    for command in [
+        "status demo --check",
+        "refresh demo",
+        "recover demo",
+        "export-state demo demo.tfstate",
+        "destroy demo --yes",
+        "teardown demo --yes",
+    ] {
+        sample.run(&format!("{PLUGIN_HOST} {command}"));
+    }
 }
 
 /// The values of the outputs, by their names.

@@ -117,17 +117,26 @@ fn secrets_come_from_variables_and_files_of_the_environment_in_use() {
 }
 
 #[test]
-fn text_that_looks_like_a_reference_is_used_as_it_is_with_a_warning() {
-    let world = World::new();
-    world.configure(
-        "project: shop\nenvironments: {staging: {}}\ntarget:\n  example:\n    password: ${SHOP_PASSWORD}\n",
-    );
-    let finished = world.run(&["apply", "staging"]);
-    assert_eq!(finished.code, Some(0), "{finished:?}");
-    assert!(
-        finished.stderr.contains("counterpart.yaml:5:15: warning: this looks like a reference"),
-        "{finished:?}"
-    );
+fn a_secret_that_looks_like_a_reference_is_an_error_that_strands_no_stack() {
+    let mut world = World::new();
+    world.set("WORD", "${SHOP_PASSWORD}");
+    let configure = |password: &str| {
+        world.configure(&format!(
+            "project: shop\nenvironments: {{staging: {{}}}}\ntarget:\n  example:\n    \
+             password: {password}\n"
+        ));
+    };
+    configure("!env WORD");
+    world.succeed(&["apply", "staging"]);
+
+    configure("${SHOP_PASSWORD}");
+    for command in [&["validate"][..], &["apply", "staging"]] {
+        let refused = world.run(command);
+        let error = "counterpart.yaml:5:15: error: this secret looks like a reference";
+        assert!(refused.code == Some(2) && refused.stderr.contains(error), "{refused:?}");
+    }
+    world.succeed(&["status", "staging"]);
+    world.succeed(&["destroy", "staging", "--yes"]);
 }
 
 #[test]

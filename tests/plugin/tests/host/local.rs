@@ -83,7 +83,7 @@ fn a_first_apply_that_fails_shows_the_log_and_can_be_corrected() {
 }
 
 #[test]
-fn a_backup_without_files_is_a_warning_and_displaces_no_other() {
+fn a_backup_without_files_fails_and_displaces_no_other() {
     let settings = "local: {command: [sleep, 600], health: process, directory: ., \
                     delete_expired_backups: true}";
     let world = World::with_provider(&LOCAL, settings);
@@ -94,13 +94,11 @@ fn a_backup_without_files_is_a_warning_and_displaces_no_other() {
 
     exec(&world, "mv $DATA_DIR/tables/orders .");
     let empty = world.run(&["backup", "staging"]);
-    assert!(
-        empty.stderr.contains("contains no files") && !empty.stderr.contains("deleted"),
-        "{empty:?}"
-    );
-    let id = empty.stderr.split_once("the backup `").unwrap().1.split_once('`').unwrap().0;
-    let restored = world.run(&["restore", "staging", id, "--yes"]);
-    assert!(restored.stderr.contains("contains no files"), "{restored:?}");
+    assert!(empty.code == Some(1) && empty.stderr.contains("contains no files"), "{empty:?}");
+    let backups = result(&world, &["backups", "staging"])["backups"].take();
+    assert_eq!(backups.as_array().unwrap().len(), 1, "{backups}");
+    world.succeed(&["restore", "staging", backups[0]["id"].as_str().unwrap(), "--yes"]);
+    exec(&world, "test -f $DATA_DIR/tables/orders");
     world.succeed(&["destroy", "staging", "--yes"]);
 }
 
@@ -120,6 +118,10 @@ fn settings_without_effect_are_named() {
     );
     let notes = world.run(&["backup", "staging", "--keep", "1d"]).stderr;
     assert!(notes.contains("`--keep` needs `delete_expired_backups: true`"), "{notes}");
+
+    world.configure("project: shop\nenvironments: {staging: {}}\ntarget: {local: {env: {A: b}}}");
+    let refused = world.run(&["apply", "staging"]);
+    assert!(refused.stderr.contains("error: `env` has no effect without `command`"), "{refused:?}");
     world.succeed(&["destroy", "staging", "--yes"]);
 }
 

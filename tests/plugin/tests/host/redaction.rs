@@ -1,11 +1,11 @@
-//! Secrets are removed from free text, and from nothing else.
+//! Secrets are removed from free text and outputs, and from nothing else.
 
 use counterpart_test_support::wait::eventually_blocking;
 
 use crate::world::{LOCAL, World};
 
 #[test]
-fn ids_and_plain_outputs_stay_even_if_they_contain_a_secret_setting() {
+fn ids_stay_even_if_they_contain_a_secret_setting() {
     let world = World::new();
     world.configure(
         "project: shop\nenvironments: {staging: {}, a: {settings: {password: backup}}, b: {settings: {password: shop}}}\n\
@@ -16,7 +16,7 @@ fn ids_and_plain_outputs_stay_even_if_they_contain_a_secret_setting() {
     assert!(applied.stderr.contains("signed in with [redacted]"), "{applied:?}");
     for format in [&[][..], &["--json"]] {
         for (command, expected) in [
-            ("outputs", "https://moon.example"),
+            ("outputs", "https://[redacted].example"),
             ("backup", "backup-1"),
             ("status", "with [redacted]"),
         ] {
@@ -27,7 +27,7 @@ fn ids_and_plain_outputs_stay_even_if_they_contain_a_secret_setting() {
 }
 
 #[test]
-fn guesses_and_limits_do_not_change_outputs() {
+fn guesses_and_limits_do_not_change_revealed_outputs() {
     let message = "not authorized to perform secretsmanager:GetSecretValue on \
                    arn:aws:secretsmanager:eu-central-1:123456789012:secret:db at https://token.shop.example:8443/x";
     let password = "x".repeat(6000);
@@ -40,8 +40,10 @@ fn guesses_and_limits_do_not_change_outputs() {
     world.succeed(&["apply", "staging"]);
     for format in [&[][..], &["--json"]] {
         let run = |arguments: &[&str]| world.succeed(&[format, arguments].concat());
-        assert!(run(&["outputs", "staging"]).contains("token=abc/shop.staging/site/data"));
-        assert!(run(&["outputs", "staging", "--show-secrets"]).contains(&password));
+        assert!(!run(&["outputs", "staging"]).contains("token=abc"));
+        let revealed = run(&["outputs", "staging", "--show-secrets"]);
+        assert!(revealed.contains("token=abc/shop.staging/site/data"), "{revealed}");
+        assert!(revealed.contains(&password));
         let log = eventually_blocking("a line", || {
             Some(run(&["logs", "staging"])).filter(|log| log.contains("perform"))
         });

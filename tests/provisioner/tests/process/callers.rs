@@ -106,6 +106,8 @@ fn a_misspelled_token_variable_is_an_error_and_any_other_a_warning() {
         "COUNTERPART_PROVISIONER_TOKN",
         "COUNTERPART_PROVISIONER_TOKENFILE",
         "COUNTERPART_PROVISIONER_TOKEN_PATH",
+        "COUNTERPART_TOKEN",
+        "COUNTERPART_TOKEN_FILE",
     ] {
         let (code, errors) = try_settings("127.0.0.1:0", &[(name, "hunter2")]);
         assert!(code == Some(2) && errors.contains(&format!("`{name}` looks like")), "{errors}");
@@ -152,6 +154,24 @@ fn without_a_token_only_local_pages_may_call() {
     let headers =
         "Connection: close\r\nOrigin: https://example.test\r\nAuthorization: Bearer hunter2";
     assert_eq!(status_line(&guarded, headers), "HTTP/1.1 404 Not Found");
+}
+
+#[test]
+fn a_forwarded_request_needs_a_token_or_an_opt_out() {
+    let world = World::new("");
+    world.write("token", "hunter2");
+    for (flags, status) in [
+        (&[][..], "403"),
+        (&["--allow-anonymous-callers"], "404"),
+        (&["--provisioner-token-file=token"], "404"),
+    ] {
+        let provisioner = world.serve(flags);
+        for header in ["X-Forwarded-For: 192.0.2.1", "Forwarded: for=192.0.2.1", "Via: 1.1 edge"] {
+            let headers = format!("Connection: close\r\nAuthorization: Bearer hunter2\r\n{header}");
+            let line = status_line(&provisioner, &headers);
+            assert!(line.contains(status), "{flags:?}, {header}: {line}");
+        }
+    }
 }
 
 #[test]

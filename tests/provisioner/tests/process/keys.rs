@@ -1,4 +1,6 @@
-//! The keys of directories.
+//! The keys and outputs of directories, and the files that Git must ignore.
+
+use std::process::Command;
 
 use counterpart_provisioner_tests::{Relay, World};
 
@@ -41,14 +43,57 @@ fn a_lost_key_is_not_made_anew() {
 }
 
 #[test]
-fn git_ignores_the_secrets_unless_the_operator_chose_an_existing_directory() {
+fn git_ignores_the_secrets_unless_their_directory_has_the_operators_files() {
     let world = World::new("127.0.0.1:1");
     for name in ["secrets", "mine"] {
         std::fs::create_dir_all(world.file(name)).unwrap();
+        world.write(&format!("{name}/notes"), "");
     }
 
     for (name, is_ignored) in [("secrets", true), ("new", true), ("mine", false)] {
         let _provisioner = world.serve(&[URL, &format!("--secrets={name}")]);
         assert_eq!(world.file(name).join(".gitignore").exists(), is_ignored, "{name}");
+    }
+}
+
+#[test]
+fn git_stages_no_secret_and_no_state() {
+    let relay = Relay::start();
+    let world = World::new(&relay.address().to_string());
+    world.write("application.yaml", APPLICATION);
+    let provisioner = world.serve(&[URL, "--slow"]);
+    relay.connect_to(Some(provisioner.address()));
+    world.json(&["apply", "--poll-interval=20ms"]);
+    let path = world.json(&["status"])[0]["outputs"]["path"].take();
+    world.write(&format!("{}/upload", path.as_str().unwrap()), "data");
+
+    let script = "git init -q && git add -A && git ls-files";
+    let mut git = Command::new("sh");
+    git.args(["-c", script]).env("GIT_CONFIG_GLOBAL", "/dev/null").current_dir(world.file(""));
+    assert_eq!(
+        String::from_utf8(git.output().unwrap().stdout).unwrap(),
+        "application.yaml\ncatalogue.yaml\nserve.log\n"
+    );
+}
+
+#[test]
+fn a_database_at_the_earlier_default_stays_in_use() {
+    let world = World::new("");
+    drop(world.serve(&["--database=provisioner.db"]));
+    drop(world.serve(&[]));
+    assert!(!world.file(".provisioner").exists() && !world.file(".gitignore").exists());
+}
+
+#[test]
+fn a_directorys_update_does_not_hide_its_outputs_from_a_protected_dependent() {
+    let relay = Relay::start();
+    let world = World::new(&relay.address().to_string());
+    let provisioner = world.serve(&[]);
+    relay.connect_to(Some(provisioner.address()));
+    let dependent = "- { id: app, kind: managed-resource, type: directory, protected: true, \
+                     settings: { mode: '750', note: '${{ uploads.path }}' } }";
+    for (mode, changes) in [("750", 2), ("700", 1)] {
+        world.write("application.yaml", &(APPLICATION.replace("750", mode) + dependent));
+        assert_eq!(world.json(&["apply"])["changes"].as_array().unwrap().len(), changes);
     }
 }

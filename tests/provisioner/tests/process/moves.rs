@@ -221,3 +221,12 @@ moved: [{from: old, to: db}, {from: db, to: main}, {from-environment: prod, to-e
     site.expect(0, "apply", "3 to create");
     assert_eq!(site.data(), [1, 2, 3, 4]);
 }
+
+#[test]
+fn the_help_says_which_id_a_moved_resource_has() {
+    for command in ["adopt", "recover"] {
+        let mut program = std::process::Command::new(counterpart_provisioner_tests::provisioner());
+        let help = program.args([command, "--help"]).output().unwrap().stdout;
+        assert!(String::from_utf8_lossy(&help).contains("that was moved"), "{command}");
+    }
+}

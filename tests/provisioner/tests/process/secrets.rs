@@ -76,10 +76,13 @@ fn a_missing_value_stops_only_the_commands_that_need_it() {
 }
 
 #[test]
-fn misplaced_tags_are_errors_and_look_alikes_get_a_warning() {
+fn misplaced_tags_and_hidden_look_alikes_are_errors() {
     let site = Site::new();
     for (disk, code, message) in [
-        ("db, settings: {password: '${DB_PASSWORD}'}", 0, "warning: this looks like a variable"),
+        ("db, settings: {script: '${HOME}'}", 0, "warning: this looks like a variable"),
+        ("db, settings: {password: '${DB_PASSWORD}'}", 1, "this secret looks like a reference"),
+        ("db, settings: {admin: {api_key: $KEY}}", 1, "this secret looks like a reference"),
+        ("db, settings: {dsn: 'pg://app:${WORD}@db'}", 1, "this secret looks like a reference"),
         ("!env NAME", 2, "only allowed as values"),
         ("db, settings: {!env NAME: 1}", 2, "only allowed as values"),
         ("db, settings: {password: !secret x}", 2, "the only tags are"),
@@ -171,7 +174,7 @@ fn the_token_for_a_loopback_address_bypasses_the_proxy() {
 }
 
 #[test]
-fn git_ignores_the_default_state_and_no_other() {
+fn git_ignores_the_states_directory_and_no_other() {
     let site = Site::applied(&["db"]);
     assert_eq!(site.world.read(".counterpart/.gitignore"), "*\n");
     site.world.write(".counterpart/.gitignore", "*.json\n");
@@ -181,7 +184,8 @@ fn git_ignores_the_default_state_and_no_other() {
     let other = Site::new();
     other.declare(&["db"], "");
     other.expect(0, "apply --state states/prod.db", "prod/db: succeeded");
-    for name in [".counterpart", ".gitignore", "states/.gitignore"] {
+    assert_eq!(other.world.read("states/.gitignore"), "*\n");
+    for name in [".counterpart", ".gitignore"] {
         assert!(!other.world.file(name).exists(), "{name}");
     }
 }
@@ -246,4 +250,24 @@ fn a_saved_plan_that_shows_such_a_string_is_applied() {
     site.expect(0, "plan --out next.plan", "token: (sensitive)");
     site.world.write("next.plan", &site.world.read("next.plan").replace("(sensitive)", "hunter2"));
     site.expect(0, "apply next.plan", "prod/db: succeeded");
+}
+
+#[test]
+fn status_hides_the_secrets_in_outputs_even_without_their_values() {
+    let site = Site::new();
+    site.cloud().host = "app/hunter-one@moon pg://app:hunter-two@moon".to_owned();
+    site.declare(&["db, settings: {password: !file word, region: !file region}"], "");
+    site.world.write("word", "hunter-one");
+    site.world.write("region", "moon");
+    site.expect(0, "apply", "prod/db: succeeded");
+
+    let check = || {
+        for command in ["status", "status --json"] {
+            site.expect(0, command, "app/(sensitive)@moon pg://app:(sensitive)@moon");
+        }
+        site.expect(0, "status --show-secrets", "app/hunter-one@moon pg://app:hunter-two@moon");
+    };
+    check();
+    std::fs::remove_file(site.world.file("word")).unwrap();
+    check();
 }

@@ -34,7 +34,7 @@ fn settings_are_variables_and_secrets_stay_secret() {
     let file =
         result["outputs"]["key"].as_str().unwrap().replace("https://vault.example.com", "secrets");
     assert_eq!(scene.world.read(&file), "hunter3");
-    for directory in ["secrets", "module-states", "provisioner.db.modules"] {
+    for directory in ["secrets", "module-states/module", ".provisioner"] {
         assert_eq!(scene.world.read(&format!("{directory}/.gitignore")), "*\n");
     }
     let asked = json!({ "note": "other", "key": "other", "name": "other" });
@@ -135,7 +135,7 @@ fn a_lost_state_is_neither_made_anew_nor_forgotten() {
             assert_contains(&scene.change(path, action, settings).unwrap_err(), "state is missing");
         }
     }
-    std::fs::remove_dir_all(scene.world.file("provisioner.db.modules")).unwrap();
+    std::fs::remove_dir_all(scene.world.file(".provisioner/provisioner.db.modules")).unwrap();
     assert_eq!(scene.inspect(&settings)["state"], "absent");
     assert_contains(
         &scene.change("/apply", "updated", &settings).unwrap_err(),
@@ -159,7 +159,10 @@ fn a_module_passes_the_kit() {
     Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml"))
         .assert_findings(0, &[]);
     assert_eq!(
-        (scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")),
+        (
+            scene.world.count("secrets"),
+            scene.world.count(".provisioner/provisioner.db.modules/module")
+        ),
         (0, 0)
     );
 }

@@ -168,9 +168,11 @@ pub(crate) enum Command {
     ExportState(ExportState),
     /// List and resolve the resources that an interrupted apply left unrecorded
     ///
-    /// Run this on the machine where the apply was interrupted. Without `--import` or `--absent`,
-    /// it only prints the list. Check whether each resource exists, then import it or declare it
-    /// absent. Changes to the stack are refused until the list is empty.
+    /// Without `--import` or `--absent`, this only prints the list. Check whether each resource
+    /// exists, then import it or declare it absent. Every machine refuses changes to the stack
+    /// until the list is empty.
+    ///
+    /// This works on any machine, but the one where the apply ran knows the most.
     ///
     /// This command only edits the state. It never creates, changes or deletes resources.
     Recover(Recover),
@@ -385,7 +387,7 @@ pub(crate) struct Exec {
 pub(crate) struct Outputs {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// Only show these outputs
+    /// Only show these outputs. Without `--show-secrets`, this fails if one would be redacted
     pub(crate) names: Vec<String>,
     /// Print secret values
     ///

@@ -59,11 +59,6 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
 
         let changes = preview.as_ref().map(|preview| &preview.changes);
         let announced = changes.filter(|changes| is_conclusive(changes)).map(announced_losses);
-        if announced.is_some_and(|announced| losses(done.counts) > announced) {
-            session.reporter.note(
-                "warning: the provider deleted or replaced more resources than its preview showed",
-            );
-        }
         for other in stack.record.iter().flat_map(|record| &record.facts.elsewhere) {
             let place = place(other);
             session.reporter.note(&format!(
@@ -72,7 +67,14 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
             ));
         }
         let words = preview.map_or_default(|preview| preview.words);
-        report_with(session, &format!("applied `{}`", stack.name), &done, &words)
+        report_with(session, &format!("applied `{}`", stack.name), &done, &words)?;
+        if announced.is_some_and(|announced| losses(done.counts) > announced) {
+            return Err(Failure::work(
+                "the provider deleted or replaced more resources than its preview showed; check \
+                 the stack's data",
+            ));
+        }
+        Ok(())
     };
     project
         .with_provider(&environment.target.provider, &[&VALIDATE_CONFIG, &PLAN, &APPLY], work)
@@ -99,15 +101,7 @@ async fn approve(
         saved.check(project, session, &proposal)?;
     }
     let agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
-    // Only other machines get here, since the provider refuses the preview where it has the list.
-    // A prompt would block scripts that run in a terminal, as jobs on some CI runners do.
-    if let Some(unrecorded) = record.and_then(|record| record.facts.unrecorded.as_ref()) {
-        session.reporter.note(&format!(
-            "warning: this may duplicate any unrecorded resources from the `apply` by {}; cancel \
-             now to recover them, or check for duplicates afterward",
-            unrecorded.author
-        ));
-    }
+    record.map_or(Ok(()), Record::require_recorded)?;
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {
         let advice = if risks == [Risk::Unknown] && for_names != Agreement::Required {

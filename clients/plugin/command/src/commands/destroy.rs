@@ -33,6 +33,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
         let record = project.renew_everywhere(session, &record).await?;
         project.offer_settings(session, &name).await;
         show_losses(session, &client, &record, arguments).await?;
+        record.require_recorded()?;
         unapplied_edits::warn(project, session, &record).await;
         consent::require_agreement(
             session,

@@ -18,6 +18,8 @@ use crate::stack::{Stack, stack_request};
 use crate::store::record::{Record, Unrecorded};
 
 const LIST: HostRequest<'_> = HostRequest::Recovery { value: YES };
+/// The `layer` of a resource that the provider doesn't list, as for an apply by 0.2.0 elsewhere.
+const ONLY_IN_RECORD: &str = "host";
 
 pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<(), Failure> {
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
@@ -33,27 +35,13 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
 
         let resolutions = resolutions(arguments, &checks)?;
         if !resolutions.is_empty() {
-            // This machine's list is the authority, if it has one.
-            checks.retain(is_unrecorded);
-            if !checks.is_empty()
-                && let Some(unrecorded) = &mut record.facts.unrecorded
-            {
-                unrecorded.addresses = checks.into_iter().map(|check| check.id).collect();
-            }
-            Box::pin(resolve(&mut stack, session, &record, &resolutions, arguments.limit)).await?;
+            let limit = arguments.limit;
+            Box::pin(resolve(&mut stack, session, &record, (&resolutions, &checks), limit)).await?;
             record = stack.record.clone().unwrap_or(record);
             checks = list(session, &record, arguments.limit).await?;
         }
         checks.retain(is_unrecorded);
-
-        let elsewhere = record.facts.unrecorded.as_ref().filter(|_| checks.is_empty());
-        // In text, this warning is part of the summary, which JSON omits.
-        if let Some(elsewhere) = elsewhere
-            && session.reporter.is_json()
-        {
-            session.reporter.note(&format!("note: {}", elsewhere.describe()));
-        }
-        session.reporter.done(&report(&stack.name, checks, elsewhere))
+        session.reporter.done(&report(&stack.name, checks))
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await
 }
@@ -64,7 +52,21 @@ async fn list(session: &Session<'_>, record: &Record, limit: Limit) -> Result<Ve
     let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
     let metadata = [LIST, HostRequest::CorrectableImports];
     let client = session.client_for(&metadata, limit.timeout.or(session.read_timeout()));
-    Ok(session.read(|| client.status(request.clone())).await?.checks)
+    let mut checks = session.read(|| client.status(request.clone())).await?.checks;
+
+    if let Some(Unrecorded { author, addresses }) = &record.facts.unrecorded {
+        for address in addresses {
+            if !checks.iter().any(|check| check.id == *address && is_unrecorded(check)) {
+                checks.push(Check {
+                    id: address.clone(),
+                    layer: ONLY_IN_RECORD.to_owned(),
+                    detail: format!("left by an `apply` by {author}"),
+                    ..Check::default()
+                });
+            }
+        }
+    }
+    Ok(checks)
 }
 
 fn is_unrecorded(check: &Check) -> bool {
@@ -86,8 +88,8 @@ fn resolutions(arguments: &Recover, checks: &[Check]) -> Result<Vec<Resolution>,
     let is_unknown = |address: &&String| checks.iter().all(|check| check.id != **address);
     if let Some(address) = arguments.absent.iter().find(is_unknown) {
         return Err(Failure::usage(format!(
-            "`{address}` isn't listed as unrecorded on this machine; nothing was changed\ncheck \
-             the address; if it's too late to undo an import there, follow \"Correcting an \
+            "`{address}` isn't listed as unrecorded; nothing was changed\ncheck the \
+             address; if it's too late to undo an import there, follow \"Correcting an \
              import\" in the manual (`docs/reference/opentofu.md`)"
         )));
     }
@@ -108,7 +110,7 @@ async fn resolve(
     stack: &mut Stack,
     session: &Session<'_>,
     record: &Record,
-    resolutions: &[Resolution],
+    (resolutions, checks): (&[Resolution], &[Check]),
     limit: Limit,
 ) -> Result<(), Failure> {
     let mut change = stack.begin(session, &REFRESH, Some(record.clone())).await?;
@@ -116,12 +118,18 @@ async fn resolve(
     let calls = async {
         let mut plan = record.plan.clone();
         for resolution in resolutions {
-            let value = resolution.to_value();
-            let metadata = [HostRequest::Recovery { value: &value }];
-            let client = session.client_for(&metadata, limit.timeout);
-            let request = stack_request(change.context(), plan.clone(), record.ownership());
-            let state = |done: &StackResult| done.state.clone();
-            plan.state = change.call(0, client.refresh(request), state).await?.state.or(plan.state);
+            let is_known_to_provider = checks
+                .iter()
+                .any(|check| check.id == resolution.resource() && check.layer != ONLY_IN_RECORD);
+            if is_known_to_provider || !matches!(resolution, Resolution::Absent { .. }) {
+                let value = resolution.to_value();
+                let metadata = [HostRequest::Recovery { value: &value }];
+                let client = session.client_for(&metadata, limit.timeout);
+                let request = stack_request(change.context(), plan.clone(), record.ownership());
+                let state = |done: &StackResult| done.state.clone();
+                let done = change.call(0, client.refresh(request), state).await?;
+                plan.state = done.state.or(plan.state);
+            }
             if let Some(record) = &mut change.record {
                 record.facts.resolve(resolution.resource());
             }
@@ -132,12 +140,9 @@ async fn resolve(
     change.end(result, |record, ()| Some(record)).await
 }
 
-fn report(name: &str, unrecorded: Vec<Check>, elsewhere: Option<&Unrecorded>) -> Report {
+fn report(name: &str, unrecorded: Vec<Check>) -> Report {
     let summary = if unrecorded.is_empty() {
-        let usual = "unless the apply was interrupted on another machine, review `preview`, then \
-                     run `apply`";
-        let advice = elsewhere.map_or_else(|| usual.to_owned(), Unrecorded::describe);
-        format!("`{name}` has no unrecorded resources on this machine; {advice}")
+        format!("`{name}` has no unrecorded resources; review `preview`, then run `apply`")
     } else {
         "check whether each resource below exists, then rerun this command with `--import ADDRESS \
          ID` if it does, or `--absent ADDRESS` if it doesn't"

@@ -106,6 +106,7 @@ async fn refuse_to_abandon(
     client: &Client,
     record: &Record,
 ) -> Result<(), Failure> {
+    record.require_recorded()?;
     if record.facts.is_destroyed || !session.has_capability(TEARDOWN_NEEDS_DESTROY) {
         return Ok(());
     }
@@ -114,7 +115,9 @@ async fn refuse_to_abandon(
         Ok(preview) if existing_resources(&preview.changes) == 0 => return Ok(()),
         Ok(_) => "still has resources",
         // After an incomplete change, the preview may fail for the same reason as that did.
-        Err(_) if !record.has_resources() => return Ok(()),
+        Err(_) if !record.has_resources() && session.unrecorded(&record.plan).await.is_empty() => {
+            return Ok(());
+        }
         Err(_) => "may still have resources",
     };
     Err(Failure::work(format!(

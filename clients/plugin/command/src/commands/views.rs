@@ -5,6 +5,7 @@ use std::time::SystemTime;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_clients::console::Failure;
+use itertools::Itertools;
 use plugin::method::{LOGS, OUTPUTS, REDACTED_OUTPUTS, REFRESH_CREDENTIALS, STATUS};
 use plugin::types::value::Kind;
 use plugin::types::{
@@ -19,6 +20,7 @@ use crate::event::{label, time};
 use crate::host::Project;
 use crate::interrupt::Reason;
 use crate::report::Report;
+use crate::secrets::Secrets;
 use crate::session::Session;
 
 fn health(health: Health) -> String {
@@ -106,11 +108,6 @@ pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failu
             Err(_) if arguments.follow && session.interrupt.reason().is_some() => return Ok(()),
             Err(failure) => return Err(session.reporter.failed(&failure)),
         };
-        for failure in &done.failures {
-            session
-                .reporter
-                .note(&format!("warning: failed to read `{}`: {}", failure.source, failure.reason));
-        }
         if done.truncated {
             session
                 .reporter
@@ -118,12 +115,19 @@ pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failu
         }
         session.reporter.done(
             &Report::default().value("returned", done.returned).value("truncated", done.truncated),
-        )
+        )?;
+        if done.failures.is_empty() {
+            return Ok(());
+        }
+        let mut failures =
+            done.failures.iter().map(|it| format!("failed to read `{}`: {}", it.source, it.reason));
+        Err(Failure::work(format!("the log is incomplete\n{}", failures.join("\n"))))
     };
     project.with_provider_of(&record.plan, &LOGS, work).await
 }
 
 pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(), Failure> {
+    let stack = project.stack_name(&arguments.stack.environment);
     let record = project.existing(&arguments.stack.environment).await?;
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
@@ -142,11 +146,20 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
         } else {
             let response =
                 session.read(|| session.provider.redacted_outputs(request.clone())).await?;
-            response
-                .outputs
-                .into_iter()
-                .map(|(name, output)| redacted_row(&name, output.value))
-                .collect()
+            let secrets = project.target_of(session, &stack).map_or_default(|target| {
+                target.secrets_in_outputs(project.folder(), &session.schema)
+            });
+            let mut rows = Vec::new();
+            for (name, output) in response.outputs {
+                let (value, is_secret) = redact(&name, output.value, &secrets);
+                if is_secret && !value.is_null() && !request.keys.is_empty() {
+                    return Err(Failure::usage(format!(
+                        "the output `{name}` would be redacted; pass `--show-secrets` to print it"
+                    )));
+                }
+                rows.push(vec![json!(name), value, json!(is_secret)]);
+            }
+            rows
         };
         rows.sort_by_key(|row| row.first().map(ToString::to_string));
         session.reporter.done(&Report::default().table(
@@ -169,15 +182,21 @@ fn output_row(name: &str, value: Option<output::Value>) -> Vec<Json> {
     vec![json!(name), value.map_or(Json::Null, to_json), json!(is_secret)]
 }
 
-fn redacted_row(name: &str, value: Option<redacted_output::Value>) -> Vec<Json> {
-    let (value, is_secret) = match value {
-        Some(redacted_output::Value::Plain(value)) => (to_json(value), false),
+/// Returns the value to print, and whether it has a secret.
+fn redact(name: &str, value: Option<redacted_output::Value>, secrets: &Secrets) -> (Json, bool) {
+    match value {
+        Some(redacted_output::Value::Plain(value)) => {
+            let plain = to_json(value);
+            let mut shown = plain.clone();
+            secrets.redact_output(name, &mut shown);
+            let is_secret = shown != plain;
+            (shown, is_secret)
+        }
         Some(redacted_output::Value::Redacted(secret)) => {
             (json!(secret.present.then_some("[redacted]")), true)
         }
         None => (Json::Null, false),
-    };
-    vec![json!(name), value, json!(is_secret)]
+    }
 }
 
 fn to_json(value: Value) -> Json {

@@ -5,12 +5,15 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use counterpart_core::formats::json_pointer;
+use counterpart_secret_names::{
+    UNEXPANDED_SECRET, has_reference_as_password, looks_like_reference,
+};
 use counterpart_yaml::{Entry, Node, Position, Problem, Severity, Value as Yaml};
 use jsonschema::error::ValidationErrorKind;
 use plugin::types::{self, TargetBlock};
 use serde_json::Value as Json;
 
-use super::marks::collect_secrets;
+use super::marks::{collect_secrets, find_secrets};
 use super::references::{Reference, References, scalars};
 use crate::secrets::Secrets;
 
@@ -78,8 +81,12 @@ impl Block {
 
     /// Like [`Self::peek`], with an empty text for each value that is not available.
     pub(crate) fn peek_available(&self, folder: &Path) -> Json {
+        self.with_available(folder).to_json()
+    }
+
+    fn with_available(&self, folder: &Path) -> Node {
         let values = self.references.iter().map(|found| Ok(found.peek(folder).unwrap_or_default()));
-        Self { values: OnceLock::from(values.collect::<Vec<_>>()), ..self.clone() }.to_json()
+        Self { values: OnceLock::from(values.collect::<Vec<_>>()), ..self.clone() }.resolved()
     }
 
     /// The JSON pointers of the references.
@@ -202,6 +209,27 @@ impl Block {
         let is_warning = found.severity() == types::problem::Severity::Warning;
         let severity = if is_warning { Severity::Warning } else { Severity::Error };
         Problem { at: self.node.locate(&found.path), severity, message: found.message.clone() }
+    }
+
+    /// Returns an error for each secret such as `${PASSWORD}`. A plan would hide that mistake.
+    pub(crate) fn unexpanded_secrets(&self, schema: &Json) -> Vec<Problem> {
+        let secrets = find_secrets(&self.node, schema);
+        let is_mistake = |node: &&Node| {
+            let Yaml::Text(text) = &node.value else { return false };
+            looks_like_reference(text)
+                && !self.is_reference(node.at)
+                && (has_reference_as_password(text) || secrets.iter().any(|it| it.at == node.at))
+        };
+        let mistakes = scalars(&self.node).into_iter().filter(is_mistake);
+        mistakes.map(|node| Problem::error(node.at, UNEXPANDED_SECRET)).collect()
+    }
+
+    /// The secrets to hide in outputs. Coming from `!env` or `!file` isn't enough for that, since a
+    /// region or a host name can come from there too.
+    pub(crate) fn secrets_in_outputs(&self, folder: &Path, schema: &Json) -> Secrets {
+        let mut secrets = Secrets::default();
+        collect_secrets(&self.with_available(folder), schema, &mut secrets);
+        secrets
     }
 
     /// Adds the secrets in the block, and those of its references that happen to be available.

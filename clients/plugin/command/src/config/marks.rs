@@ -8,50 +8,54 @@ use counterpart_secret_names::is_secret_name;
 use counterpart_yaml::{Node, Value as Yaml};
 use serde_json::Value as Json;
 
+use super::references::scalars;
 use crate::secrets::Secrets;
 
 pub(super) fn collect_secrets(node: &Node, schema: &Json, secrets: &mut Secrets) {
-    match Search::new(schema, |schema| {
-        schema["writeOnly"] == true || schema["format"] == "password"
-    }) {
-        Some(search) => collect(&search, node, vec![search.root()], secrets),
-        None => add_all(node, secrets),
+    for secret in find_secrets(node, schema) {
+        match &secret.value {
+            Yaml::Text(text) => secrets.add(text),
+            Yaml::Number(number) => secrets.add(&number.to_string()),
+            _ => {}
+        }
     }
 }
 
-fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secrets: &mut Secrets) {
+/// Returns the scalars that are secrets.
+pub(super) fn find_secrets<'n>(node: &'n Node, schema: &Json) -> Vec<&'n Node> {
+    let is_mark = |schema: &Json| schema["writeOnly"] == true || schema["format"] == "password";
+    match Search::new(schema, is_mark) {
+        Some(search) => find(&search, node, vec![search.root()]),
+        None => scalars(node),
+    }
+}
+
+fn find<'s, 'n>(search: &'s Search<'s>, node: &'n Node, parts: Vec<Part<'s>>) -> Vec<&'n Node> {
     let parts = expand(parts, |part| search.neighbours(part));
     if parts.iter().any(|part| search.is_marked(part)) {
-        return add_all(node, secrets);
+        return scalars(node);
     }
+
+    let mut found = Vec::new();
     match &node.value {
-        Yaml::Text(text) if text.contains("PRIVATE KEY-----") => secrets.add(text),
+        Yaml::Text(text) if text.contains("PRIVATE KEY-----") => found.push(node),
         Yaml::List(items) => {
             for (index, item) in items.iter().enumerate() {
-                collect(search, item, search.item(&parts, index), secrets);
+                found.extend(find(search, item, search.item(&parts, index)));
             }
         }
         Yaml::Map(entries) => {
             for entry in entries {
-                if is_secret_name(&entry.name) {
-                    add_all(&entry.node, secrets);
-                    continue;
-                }
-                collect(search, &entry.node, search.property(&parts, &entry.name), secrets);
+                found.extend(if is_secret_name(&entry.name) {
+                    scalars(&entry.node)
+                } else {
+                    find(search, &entry.node, search.property(&parts, &entry.name))
+                });
             }
         }
         _ => {}
     }
-}
-
-fn add_all(node: &Node, secrets: &mut Secrets) {
-    match &node.value {
-        Yaml::Text(text) => secrets.add(text),
-        Yaml::Number(number) => secrets.add(&number.to_string()),
-        Yaml::List(items) => items.iter().for_each(|item| add_all(item, secrets)),
-        Yaml::Map(entries) => entries.iter().for_each(|entry| add_all(&entry.node, secrets)),
-        Yaml::Null | Yaml::Flag(_) => {}
-    }
+    found
 }
 
 #[cfg(test)]

@@ -2,9 +2,8 @@
 
 use std::path::Path;
 
-use counterpart_yaml::{
-    External, Node, Position, Problem, Severity, Tagged, Value as Yaml, looks_like_reference,
-};
+use counterpart_secret_names::looks_like_reference;
+use counterpart_yaml::{External, Node, Position, Problem, Severity, Tagged, Value as Yaml};
 
 #[derive(Debug, Clone)]
 pub(super) struct Reference {

@@ -55,11 +55,11 @@ pub(crate) struct Facts {
     pub(crate) unrecorded: Option<Unrecorded>,
 }
 
-/// The resources that the latest interrupted `apply` may have created without recording them. The
-/// provider's own list only exists on the machine where that ran.
+/// The resources that the latest interrupted `apply` may have created without recording them. A
+/// provider's own list may only exist on the machine where that ran.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Unrecorded {
-    /// The apply's author or, if its host was killed, whoever ran `refresh` on that machine.
+    /// The apply's author or, if its host was killed, whoever ran `refresh` next.
     #[prost(string, tag = "1")]
     pub(crate) author: String,
     /// Those that `recover` hasn't resolved yet. Empty if the provider failed to list them.
@@ -196,6 +196,15 @@ impl Record {
         )))
     }
 
+    /// Fails while a change could duplicate or abandon resources.
+    pub(crate) fn require_recorded(&self) -> Result<(), Failure> {
+        // Without addresses, `recover` couldn't lift the refusal. The provider then has the list.
+        match self.facts.unrecorded.as_ref().filter(|list| !list.addresses.is_empty()) {
+            Some(list) => Err(Failure::work(format!("nothing was changed: {}", list.describe()))),
+            None => Ok(()),
+        }
+    }
+
     /// Whether the last change has left resources in the cloud for certain.
     pub(crate) fn has_resources(&self) -> bool {
         !self.facts.is_destroyed && self.facts.unsettled.is_none()
@@ -278,14 +287,12 @@ impl Decoded {
 }
 
 impl Facts {
-    /// Takes a resource off the unrecorded list, and ends the warning if it was the last one.
+    /// Takes a resource off the unrecorded list, and removes the list once it's empty.
     pub(crate) fn resolve(&mut self, address: &str) {
-        let Some(Unrecorded { addresses, .. }) = &mut self.unrecorded else { return };
-        if *addresses == [address] {
-            self.unrecorded = None;
-        } else {
+        self.unrecorded.take_if(|Unrecorded { addresses, .. }| {
             addresses.retain(|other| other != address);
-        }
+            addresses.is_empty()
+        });
     }
 
     /// The facts of a row that has none. The history is newest first.
@@ -321,9 +328,7 @@ impl Unrecorded {
     /// Explains what to do on any machine.
     pub(crate) fn describe(&self) -> String {
         self.list_after(&format!(
-            "an `apply` by {} may have left unrecorded resources; run `recover` on the machine \
-             where it ran, or if that's gone, run `recover --import` for each one that exists, and \
-             then `apply`",
+            "an `apply` by {} may have left unrecorded resources; run `recover` to resolve them",
             self.author
         ))
     }

@@ -24,6 +24,9 @@ pub(super) struct Flags {
     #[arg(long, value_name = "NAME")]
     environment: String,
     /// Resource ID, such as `shop-db`
+    ///
+    /// For a resource that was moved, pass the ID and environment that `counterpart-control status`
+    /// shows after "known as".
     #[arg(long, value_name = "ID")]
     id: String,
     /// Current name of the database, which will be renamed [default: the resource's database name]

@@ -8,7 +8,6 @@ use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::SecretUrl;
 
 use crate::postgres::{LoginCheck, Postgres};
-use crate::private_directory;
 use crate::secrets::Secrets;
 
 #[derive(Debug, clap::Args)]
@@ -32,7 +31,7 @@ pub(super) struct BackendFlags {
         env = "COUNTERPART_SECRETS",
         hide_env_values = true,
         value_name = "FOLDER",
-        default_value = private_directory::SECRETS
+        default_value = Secrets::DEFAULT_DIRECTORY
     )]
     secrets: PathBuf,
     /// URL where you serve the secrets directory, such as `https://vault.example.com/provisioner`.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use counterpart::Uuid;
 use counterpart_process::command::{CommandError, CommandResult, print};
 use counterpart_process::settings::SettingsCheck;
-use counterpart_provisioner_starter::{Failure, Kind, Target};
+use counterpart_provisioner_starter::{Failure, Kind, Target, default_database};
 use counterpart_tofu::State;
 use tokio::runtime::{Builder, Runtime};
 
@@ -73,6 +73,9 @@ pub(super) struct ResourceFlags {
     #[arg(long, value_name = "NAME")]
     environment: Option<String>,
     /// Resource ID, such as `shop-db`
+    ///
+    /// For a resource that was moved, pass the ID and environment that `counterpart-control status`
+    /// shows after "known as".
     #[arg(long, value_name = "ID")]
     id: String,
 }
@@ -84,8 +87,7 @@ pub(super) struct ServedFlags {
     modules: ModuleFlags,
     /// Database used by `serve`. The list of resources that have state is stored next to it
     #[arg(long, env = "COUNTERPART_DATABASE", hide_env_values = true, value_name = "FILE")]
-    #[arg(default_value = "provisioner.db")]
-    database: PathBuf,
+    database: Option<PathBuf>,
     #[command(flatten)]
     backend: BackendFlags,
 }
@@ -169,7 +171,7 @@ impl ServedFlags {
         let secrets = self.backend.open()?.secrets;
         let mut modules = self.modules.open(&Surroundings {
             settings_file,
-            database: &self.database,
+            database: self.database.as_deref().unwrap_or_else(|| default_database()),
             secrets: secrets.as_ref(),
             directories: None,
             built_in: &[],

@@ -9,7 +9,6 @@ use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::{Failure, Kind};
 use counterpart_tofu::{Layout, Tofu};
 
-use crate::private_directory;
 use crate::secrets::Secrets;
 use crate::tofu::{Declaration, Instances, LOCK_LIMIT, Module};
 
@@ -29,7 +28,7 @@ pub(super) struct ModuleFlags {
     /// state. If that state goes missing, the resource is reported as unknown and changes to it
     /// fail, until you restore the state or delete the file named in the error.
     #[arg(long, env = "COUNTERPART_MODULE_STATES", hide_env_values = true, value_name = "FOLDER")]
-    #[arg(default_value = private_directory::MODULE_STATES)]
+    #[arg(default_value = "module-states")]
     module_states: PathBuf,
     /// Total time limit for inspecting all module resources in one request. They're inspected eight
     /// at a time
@@ -81,9 +80,6 @@ impl ModuleFlags {
         let tofu = check.take(Tofu::find().map_err(|error| error.to_string()));
         let (secrets, tofu) = check.finish(secrets.zip(tofu))?;
         let register = surroundings.database.with_added_extension("modules");
-        for folder in [&register, &self.module_states] {
-            private_directory::create(folder).map_err(|error| Failure::in_file(folder, &error))?;
-        }
         let folders = [&register, &self.module_states, secrets.folder()];
         let tofu = tofu
             .with_own_files(folders.into_iter().chain(surroundings.directories).map(Path::to_owned))

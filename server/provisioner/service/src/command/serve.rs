@@ -19,7 +19,7 @@ pub(super) struct Flags {
     server: ServerFlags,
     /// Directory for `managed-resource/directory` resources. Created if missing
     #[arg(long, env = "COUNTERPART_DIRECTORIES", hide_env_values = true, value_name = "FOLDER")]
-    #[arg(default_value = "directories")]
+    #[arg(default_value = Directory::DEFAULT_ROOT)]
     directories: PathBuf,
     #[command(flatten)]
     backend: BackendFlags,

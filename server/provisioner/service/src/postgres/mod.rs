@@ -71,6 +71,16 @@ impl Postgres {
         Self { server: Server::new(address), secrets, login_check }
     }
 
+    fn outputs(&self, site: &Site<'_>) -> Outputs {
+        Outputs {
+            host: self.server.host().to_owned(),
+            port: self.server.port(),
+            database: site.name.clone(),
+            username: site.name.clone(),
+            password: self.secrets.url(&site.secret_name()),
+        }
+    }
+
     /// The site of a resource, if it can be given these settings.
     async fn check<'p>(
         &'p self,
@@ -106,7 +116,8 @@ impl Resource for Postgres {
     type Outputs = Outputs;
 
     async fn plan(&self, target: &Target, settings: &Settings) -> Result<(), Failure> {
-        self.check(target, settings).await.map(drop)
+        let site = self.check(target, settings).await?;
+        target.report_unchanged_outputs(&self.outputs(&site))
     }
 
     async fn describe_apply(
@@ -148,13 +159,7 @@ impl Resource for Postgres {
     async fn apply(&self, target: &Target, settings: Settings) -> Result<Outputs, Failure> {
         let site = self.check(target, &settings).await?;
         site.repair(settings.connection_limit.unwrap_or(NO_LIMIT)).await?;
-        Ok(Outputs {
-            host: self.server.host().to_owned(),
-            port: self.server.port(),
-            database: site.name.clone(),
-            username: site.name.clone(),
-            password: self.secrets.url(&site.secret_name()),
-        })
+        Ok(self.outputs(&site))
     }
 
     async fn remove(&self, target: &Target) -> Result<(), Failure> {

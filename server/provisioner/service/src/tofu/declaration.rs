@@ -14,6 +14,8 @@ pub(crate) struct Declaration {
     pub(crate) kind: Kind,
     pub(crate) name: String,
     pub(super) folder: PathBuf,
+    /// The settings file's directory if `folder` was found in the working directory.
+    pub(super) base: PathBuf,
     /// The variable that gets a name which no other resource has.
     pub(super) name_variable: Option<String>,
     /// The values that the operator fixes, such as credentials.
@@ -55,11 +57,14 @@ impl Declaration {
         if name_variable.as_ref().is_some_and(|name| variables.contains_key(name)) {
             return Err(invalid("`variables` must not set the variable in `name_variable`"));
         }
-        let found = [folder.clone(), base.join(&folder)].into_iter().find(|path| path.is_dir());
-        let folder = found.ok_or_else(|| {
-            invalid(&format!("the directory `{}` does not exist", folder.display()))
-        })?;
-        Ok(Self { kind, name, folder, name_variable, variables })
+        let (folder, base) = if folder.is_dir() {
+            (folder, base.to_owned())
+        } else if base.join(&folder).is_dir() {
+            (base.join(folder), PathBuf::new())
+        } else {
+            return Err(invalid(&format!("the directory `{}` does not exist", folder.display())));
+        };
+        Ok(Self { kind, name, folder, base, name_variable, variables })
     }
 
     /// Whether users may not set a variable.

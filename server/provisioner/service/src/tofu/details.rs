@@ -1,7 +1,9 @@
 //! What a reviewer sees of a plan besides its description.
 
 use counterpart_provisioner_starter::{Details, Failure, Target};
-use counterpart_tofu::{Plan, SecretSettings, Variables, Workspace, local_states};
+use counterpart_tofu::{
+    Plan, SecretSettings, Variables, Workspace, check_unambiguous, local_states,
+};
 use serde_json::{Map, Value};
 
 use super::Module;
@@ -38,39 +40,46 @@ impl Module {
         published.collect()
     }
 
-    /// Warns of inputs that do not reach the module as their author has probably meant them.
-    pub(super) async fn warn_of_inputs(
+    /// Refuses inputs that wouldn't reach the module as their author meant them. Inspections and
+    /// removals don't call this, so they work with whatever was applied.
+    ///
+    /// Returns the other variables that have a secret's address, which a reviewer can see.
+    pub(super) async fn check_inputs(
         &self,
-        details: &mut Details,
         workspace: &mut Workspace,
         instance: &Instance,
         variables: &Variables,
-    ) -> Result<(), Failure> {
+    ) -> Result<Vec<String>, Failure> {
+        check_unambiguous(&self.declaration.folder, &self.declaration.base)?;
+        if instance.is_empty()
+            && let Some(file) = local_states(&self.declaration.folder).first()
+        {
+            return Err(Failure::new(format!(
+                "the resources in the module's `{}` would be created a second time; move that \
+                 file out of the module, and take them over with `counterpart-provisioner \
+                 import-state`",
+                file.display()
+            )));
+        }
+
         let mut addresses = Vec::new();
         for variable in workspace.variables().await? {
             let Some(value) = variables.get(&variable.name) else { continue };
-            if !variable.numbers_for_strings(value).is_empty() {
-                details.warnings.push(format!(
-                    "`{}` has a number where the module expects a string, and 15.10 would arrive \
-                     as \"15.1\"; put it in quotes",
+            if let Some((_, message)) = variable.inexact_strings(value).pop() {
+                return Err(Failure::new(message));
+            }
+            if !self.secrets.has_address(&value.to_string()) {
+                continue;
+            }
+            if variable.sensitive {
+                return Err(Failure::new(format!(
+                    "`{}` would receive a secret's URL, not its value; to pass the value, use \
+                     `!env` or `!file`",
                     variable.name
-                ));
+                )));
             }
-            if self.secrets.has_output_address(&value.to_string()) {
-                addresses.push(variable.name);
-            }
+            addresses.push(variable.name);
         }
-        details.secret_addresses = Some(addresses);
-
-        if instance.is_empty() {
-            for file in local_states(&self.declaration.folder) {
-                details.warnings.push(format!(
-                    "the module's folder has a `{}`, which is ignored, so its resources are \
-                     created a second time; `counterpart-provisioner import-state` takes them over",
-                    file.display()
-                ));
-            }
-        }
-        Ok(())
+        Ok(addresses)
     }
 }

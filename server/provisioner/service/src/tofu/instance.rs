@@ -9,7 +9,7 @@ use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-use counterpart_files::{create_private_directory, write_durably};
+use counterpart_files::{create_ignored_directory, write_durably};
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::{ImportedObject, Layout, Owner, State};
@@ -57,7 +57,7 @@ impl Instances {
     /// Creates both folders if they are missing.
     pub(crate) fn open(states: PathBuf, register: PathBuf) -> Result<Self, Failure> {
         for folder in [&states, &register] {
-            create_private_directory(folder).map_err(|error| Failure::in_file(folder, &error))?;
+            create_ignored_directory(folder).map_err(|error| Failure::in_file(folder, &error))?;
         }
         let path = states.join(KEY);
         let key = read_or_create_key(&path).map_err(|error| Failure::in_file(&path, &error))?;

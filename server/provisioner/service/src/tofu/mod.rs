@@ -81,6 +81,7 @@ impl DynamicResource for Module {
         let variables = self.declaration.complete(&instance.name, settings)?;
         let (mut workspace, pins) = self.open_for_plan(&instance, target).await?;
         let plan = workspace.plan(&variables).await?;
+        let secret_addresses = self.check_inputs(&mut workspace, &instance, &variables).await?;
         self.check_import_blocks(&instance, target, &plan).await?;
         self.instances.pins.follow(pins.as_ref(), &workspace.pins(&plan)?)?;
         let fingerprint = workspace.fingerprint(&plan)?;
@@ -90,7 +91,7 @@ impl DynamicResource for Module {
         let mut details = details::of_plan(&mut workspace, &plan, &variables).await?;
         review.name_parts(&mut details);
         details.unchanged_outputs = self.unchanged_outputs(target, &plan);
-        self.warn_of_inputs(&mut details, &mut workspace, &instance, &variables).await?;
+        details.secret_addresses = Some(secret_addresses);
         target.report_details(details);
 
         if instance.state.is_some() {
@@ -111,7 +112,8 @@ impl DynamicResource for Module {
 
         let mut details = Details::default();
         if is_loadable {
-            self.warn_of_inputs(&mut details, &mut workspace, &instance, &known).await?;
+            let addresses = self.check_inputs(&mut workspace, &instance, &known).await?;
+            details.secret_addresses = Some(addresses);
         } else {
             details.warnings.push(NOT_LOADABLE.to_owned());
         }
@@ -181,6 +183,7 @@ impl DynamicResource for Module {
         let variables = self.declaration.complete(&instance.name, settings)?;
         let (mut workspace, pins) = self.open(&instance, &instance.workspace(), target).await?;
         let plan = workspace.plan(&variables).await?;
+        self.check_inputs(&mut workspace, &instance, &variables).await?;
         self.require_saved(&mut workspace, &instance, target, (&plan, &variables)).await?;
         let _imports = if plan.imports().is_empty() {
             None

@@ -14,7 +14,7 @@ const MAX_EDITS: usize = 2;
 /// unknown name that starts with `COUNTERPART_` is logged as a warning.
 ///
 /// Ignoring case, two names resemble each other if they're within two edits, or only differ in
-/// `JWT_`, `OIDC_`, or `_PATH` for `_FILE`.
+/// `JWT_`, `OIDC_`, `PROVISIONER_`, or `_PATH` for `_FILE`.
 ///
 /// A name is known if it's in `access_variables`, or belongs to one of the flags.
 pub fn check_variables<Flags: clap::Args>(
@@ -65,8 +65,10 @@ fn unknown_settings<'n>(
 /// Arbitrary extra words don't count, since Kubernetes sets `COUNTERPART_PROVIDER_BUNDLES_PORT` for
 /// a service of that name.
 fn resembles(name: &str, variable: &str) -> bool {
-    let normalize =
-        |name: &str| name.replace("_JWT_", "_").replace("_OIDC_", "_").replace("_PATH", "_FILE");
+    let normalize = |name: &str| {
+        let optional = ["_JWT_", "_OIDC_", "_PROVISIONER_"].into_iter();
+        optional.fold(name.replace("_PATH", "_FILE"), |name, word| name.replace(word, "_"))
+    };
     strsim::osa_distance(name, variable) <= MAX_EDITS || normalize(name) == normalize(variable)
 }
 

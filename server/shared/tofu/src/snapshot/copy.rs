@@ -113,14 +113,15 @@ pub(crate) fn update(
     Ok(())
 }
 
-/// Whether OpenTofu reads values of variables from a file of the module.
-pub(crate) fn has_values(module: &Path) -> bool {
-    fs::read_dir(module).into_iter().flatten().flatten().any(|entry| {
+/// The texts of the module's files from which OpenTofu reads values of variables.
+pub(crate) fn read_values_files(module: &Path) -> Vec<String> {
+    let files = fs::read_dir(module).into_iter().flatten().flatten().filter(|entry| {
         let name = entry.file_name();
         let name = name.to_string_lossy();
         let name = name.trim_end_matches(".json");
         name == "terraform.tfvars" || name.ends_with(".auto.tfvars")
-    })
+    });
+    files.map(|file| fs::read_to_string(file.path()).unwrap_or_default()).collect()
 }
 
 /// Returns true if the copy was last updated with [`Layout::Checkout`].

@@ -8,7 +8,7 @@ use std::path::{Component, Path, PathBuf};
 use crate::error::{AtPath, Error};
 use crate::folder::LOCK;
 
-const SKIPPED: &[&str] = &[".git", ".terraform", ".counterpart"];
+const SKIPPED: &[&str] = &[".git", ".terraform", ".counterpart", ".provisioner"];
 
 /// Whether a file or folder with this name is no part of a module, such as `.git` or a state.
 pub fn is_skipped(name: &str) -> bool {
@@ -22,6 +22,26 @@ pub fn is_configuration(path: &Path) -> bool {
         Path::new(name.trim_end_matches(".json")).extension().and_then(OsStr::to_str),
         Some("tf" | "tofu")
     )
+}
+
+/// Fails if a relative path names one module from the working directory, and another from `base`,
+/// the directory of the file that contains the path.
+pub fn check_unambiguous(module: &Path, base: &Path) -> Result<(), Error> {
+    let find = |directory: &Path| {
+        let mut files = fs::read_dir(directory).ok()?.flatten();
+        files.any(|file| is_configuration(&file.path())).then(|| directory.canonicalize().ok())?
+    };
+    match (find(module), find(&base.join(module))) {
+        (Some(here), Some(there)) if here != there => Err(Error::Module(format!(
+            "`{}` is the module `{}` from the working directory, but `{}` from the config file; \
+             run the program in `{}`, or use an absolute path",
+            module.display(),
+            here.display(),
+            there.display(),
+            base.display()
+        ))),
+        _ => Ok(()),
+    }
 }
 
 /// The files in a folder of a module, by their paths from there.

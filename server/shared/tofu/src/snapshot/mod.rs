@@ -19,7 +19,7 @@ mod removal;
 use std::path::{Component, Path, PathBuf};
 
 pub(crate) use self::applied::Edit;
-pub use self::listing::{is_configuration, is_skipped};
+pub use self::listing::{check_unambiguous, is_configuration, is_skipped};
 pub(crate) use self::listing::{normalize, reachable_files, relative_path};
 pub use self::portable::Snapshot;
 #[cfg(doc)]

@@ -168,7 +168,7 @@ async fn a_long_list_does_not_crowd_out_the_way_to_recover() {
 
     let text = apply(&mut workspace, "kill -s KILL $PPID").await.unwrap_err().to_string();
     let (shown, rest) = text.split_at(499);
-    assert!(shown.contains(&command) && shown.contains("only on this machine"), "{text}");
+    assert!(shown.contains(&command) && shown.contains("unrecorded resources may exist"), "{text}");
     assert!(rest.contains(" more; cause: "), "{text}");
 }
 
@@ -226,7 +226,7 @@ async fn assert_kill_is_noticed(workspace: &mut Workspace) {
     let error = apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.expect_err("a kill");
     let text = error.to_string();
     assert!(matches!(error, Error::Failed(_)), "{text}");
-    let parts = ["to recover", "only on this machine", "terraform_data.first", "SIGKILL"];
+    let parts = ["to recover", "unrecorded resources may exist", "terraform_data.first", "SIGKILL"];
     let positions = parts.map(|part| text.find(part));
     assert!(positions[0].is_some() && positions.is_sorted(), "{text}");
 

@@ -146,7 +146,7 @@ async fn a_long_refusal_starts_with_the_command_and_the_started_creations() {
     let error = command.check_recorded(instance.path(), Duration::MAX).await.unwrap_err();
     let expected = format!(
         "an apply was interrupted; to recover, run `fix it`; these unrecorded resources may exist: \
-         {}, {} (no start logged) and 70 more; the full list is only on this machine, in \
+         {}, {} (no start logged) and 70 more; the full list is in \
          `{}/unrecorded.txt`",
         address(71),
         address(0),

@@ -359,9 +359,9 @@ impl Runner {
             Self::Plain => machine.path("project/prod"),
             Self::PluginHost => machine.path("tofu-root/stacks/shop.prod/work"),
             Self::Provisioner => {
-                let mut register =
-                    fs::read_dir(machine.path("provisioner.db.modules/module")).ok()?;
-                let name = register.next()?.unwrap().file_name();
+                let register = machine.path(".provisioner/provisioner.db.modules/module");
+                let mut names = fs::read_dir(register).ok()?.map(|file| file.unwrap().file_name());
+                let name = names.find(|name| name != ".gitignore")?;
                 machine.path("module-states/module").join(name).join("tofu")
             }
         };

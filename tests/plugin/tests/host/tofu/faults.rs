@@ -59,5 +59,5 @@ fn a_teardown_keeps_the_list_of_unrecorded_resources() {
     project.refuse(&["apply", "staging"], &["SIGKILL"]);
 
     let teardown = ["teardown", "staging", "--without-destroy", "--yes"];
-    project.refuse(&teardown, &["may exist: terraform_data.first"]);
+    project.refuse(&teardown, &["run `recover` to resolve them: terraform_data.first"]);
 }

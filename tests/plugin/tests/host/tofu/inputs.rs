@@ -24,31 +24,110 @@ impl Project {
 }
 
 #[test]
-fn an_input_that_does_not_arrive_as_written_causes_a_warning() {
-    let Some(project) = Project::new() else { return };
+fn an_input_that_would_not_arrive_as_written_is_an_error() {
+    let Some(mut project) = Project::new() else { return };
     let module = r#"
         variable "release" { type = map(string) }
         variable "share" { type = number }
-        output "policies" { value = fileset("${path.module}/../policies", "*") }
+        variable "word" { sensitive = true }
+        variable "script" {}
+    "#;
+    project.write("main.tf", &format!("{module}{DATA}"));
+    project.world.set("WORD", "${LITERAL}");
+    let right = "{release: {db: '15.10', web: 3}, share: 0.50, word: !env WORD, script: '${HOME}'}";
+    project.configure_variables(right);
+    let applied = project.world.run(&["apply", "staging"]);
+    let ignored = "this provider ignores `application.version`, `region`;";
+    assert!(applied.code == Some(0) && applied.stderr.contains(ignored), "{applied:?}");
+
+    let outside = r#"output "policies" { value = fileset("${path.module}/../policies", "*") }"#;
+    project.write("outside.tf", outside);
+    fs::create_dir(project.world.path("policies")).unwrap();
+    project.configure_variables(&right.replace("'15.10'", "15.10").replace("!env WORD", "$WORD"));
+    let errors = [
+        "error: OpenTofu wouldn't find `../policies`",
+        "error: variable `release` expects a string",
+        "error: this secret looks like a reference",
+    ];
+    for command in [&["validate"][..], &["apply", "staging", "--yes"]] {
+        project.refuse(command, &errors);
+    }
+    assert_eq!(project.result(&["destroy", "staging", "--yes"])["counts"]["delete"], 1);
+}
+
+#[test]
+fn a_region_must_not_lose_to_the_modules_default() {
+    let Some(mut project) = Project::new() else { return };
+    let plan = ["plan", "staging"];
+    let error = ["would use its default `region` instead of `moon`"];
+    let module = r#"variable "region" { default = "mars" }"#;
+    project.write("main.tf", module);
+    project.configure_variables("{}");
+    project.refuse(&plan, &error);
+    project.write("terraform.tfvars", "# The region isn't set here.\n");
+    project.refuse(&plan, &error);
+
+    project.configure_variables("{region: moon}");
+    project.world.succeed(&plan);
+    project.configure_variables("{}");
+    project.write("main.tf", &module.replace("mars", "moon"));
+    project.world.succeed(&plan);
+    project.write("main.tf", module);
+    project.world.set("TF_VAR_region", "moon");
+    project.world.succeed(&plan);
+}
+
+#[test]
+fn a_module_path_with_two_meanings_is_refused() {
+    let Some(project) = Project::new() else { return };
+    project.write("main.tf", DATA);
+    fs::create_dir_all(project.world.path("prod/module")).unwrap();
+    for name in ["counterpart.yaml", "providers.lock.json"] {
+        fs::copy(project.world.path(name), project.world.path("prod").join(name)).unwrap();
+    }
+    let installed = project.world.path(".counterpart");
+    std::os::unix::fs::symlink(installed, project.world.path("prod/.counterpart")).unwrap();
+    let run = |command| ["--file", "prod/counterpart.yaml", command, "staging", "--yes"];
+    project.world.succeed(&run("apply"));
+
+    fs::write(project.world.path("prod/module/main.tf"), "").unwrap();
+    project.refuse(&run("apply"), &["from the working directory, but", "prod/module`"]);
+    project.world.succeed(&run("destroy"));
+}
+
+#[test]
+fn outputs_hide_secret_settings_even_without_their_values() {
+    let Some(mut project) = Project::new() else { return };
+    let module = r#"
+        variable "password" {}
+        variable "place" {}
+        output "login" { value = "app/${var.password}@db" }
+        output "url" { value = "postgres://app:hidden-two@${var.place}/shop" }
+        output "keys" { value = { api_key = "hidden-three", user = "app" } }
+        output "place" { value = var.place }
     "#;
     project.write("main.tf", module);
-    fs::create_dir(project.world.path("policies")).unwrap();
-    project.configure_variables("{release: {db: 15.10, web: 3}, share: 0.50}");
+    project.configure_variables("{password: !env WORD, place: !env PLACE}");
+    project.world.set("WORD", "hidden-one");
+    project.world.set("PLACE", "db.example");
+    project.world.succeed(&["apply", "staging"]);
 
-    let events = project.world.json(&["plan", "staging"]);
-    let warnings: Vec<&str> = events
-        .iter()
-        .filter(|event| event["severity"] == "warning")
-        .filter_map(|event| event["message"].as_str())
-        .collect();
-    let expected = [
-        "OpenTofu will not find `../policies`",
-        "variable `release`: the module expects a string",
-        "this provider ignores `application.version`, `region`;",
-    ];
-    assert_eq!(warnings.len(), expected.len(), "{events:?}");
-    for (warning, expected) in warnings.iter().zip(expected) {
-        assert!(warning.starts_with(expected), "{warning}");
+    for word in ["hidden-one", ""] {
+        project.world.set("WORD", word);
+        for format in [&[][..], &["--json"]] {
+            let text = project.world.succeed(&[format, &["outputs", "staging"]].concat());
+            assert!(
+                text.contains("app:[redacted]@db.example") && !text.contains("hidden"),
+                "{text}"
+            );
+        }
+    }
+    assert!(project.world.succeed(&["outputs", "staging", "place"]).contains("db.example"));
+    for name in ["login", "url", "keys"] {
+        let refused = project.world.run(&["outputs", "staging", name]);
+        assert!(refused.code == Some(2) && refused.stdout.is_empty(), "{refused:?}");
+        let shown = project.world.reveal(&["outputs", "staging", name, "--show-secrets"]);
+        assert!(shown.contains("hidden-"), "{shown}");
     }
 }
 

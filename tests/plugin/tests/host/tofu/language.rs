@@ -1,6 +1,6 @@
 //! Language features that change how OpenTofu loads a module or ends a run.
 
-use counterpart_test_support::tofu::{NEEDS_VALUES, SIMULATE_RETENTION};
+use counterpart_test_support::tofu::NEEDS_VALUES;
 use serde_json::json;
 
 use super::{DATA, Project};
@@ -30,9 +30,8 @@ fn a_module_can_need_variables_while_it_loads() {
 #[test]
 fn destroy_succeeds_and_names_the_resources_that_it_keeps() {
     const WARNING: &str = "`terraform_data.first` has `destroy = false`";
-    let Some(mut project) = Project::new() else { return };
-    project.run_before_tofu(&format!("tofu='{}'{SIMULATE_RETENTION}", project.tofu.display()));
-    project.write("main.tf", DATA);
+    let Some(project) = Project::new() else { return };
+    project.write("main.tf", &DATA.replace("{}", "{\nlifecycle { destroy = false }\n}"));
     project.result(APPLY);
 
     project.refuse(&["destroy", "staging", "--no-refresh"], &[WARNING]);

@@ -29,7 +29,7 @@ fn recover_database(victim: Victim) {
     let apply = ["apply", "staging"];
     let mut failure = String::new();
     tofu.interrupt(&postgres, victim, || failure = project.world.run(&apply).text());
-    for expected in ["`apply` failed (UPSTREAM)", DATABASE, "only on this machine"] {
+    for expected in ["`apply` failed (UPSTREAM)", DATABASE, "to recover"] {
         assert!(failure.contains(expected), "{failure}");
     }
     assert!(failure.trim_end().ends_with("; some changes were made"), "{failure}");
@@ -217,7 +217,7 @@ fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_
     signal(&host.id().to_string(), Signal::SIGTERM);
     let text = project.world.finish(host).text();
     assert_eq!(recommended_recovery(&text), ["recover", "shop.staging"]);
-    for expected in ["(CANCELLED)", "only on this machine: terraform_data.main"] {
+    for expected in ["(CANCELLED)", "may exist: terraform_data.main"] {
         assert!(text.contains(expected), "{text}");
     }
     assert!(text.contains("so run `recover` on this") && !text.contains("`refresh`"), "{text}");
@@ -234,8 +234,7 @@ fn a_cancelled_apply_reports_unrecorded_resources_and_a_refused_destroy_changes_
 
     // Without this flag, the preview before the deletion is already refused.
     let refusal = project.world.run(&["destroy", "staging", "--yes", "--no-refresh"]).text();
-    assert!(refusal.contains("`destroy` failed (INTEGRITY)"), "{refusal}");
-    assert!(refusal.trim_end().ends_with("; nothing was changed"), "{refusal}");
+    assert!(refusal.contains("error: nothing was changed: an `apply` by"), "{refusal}");
 }
 
 #[test]

@@ -3,12 +3,10 @@
 use std::fs;
 
 use super::{DATA, Project};
-use crate::cloud::Terminal;
 
 const FIRST: &str = "terraform_data.first";
 const SECOND: &str = "terraform_data.second";
 const NOTE: &str = "an `apply` by alice@one may have left unrecorded resources; run `recover`";
-const DUPLICATES: &str = "may duplicate any unrecorded resources from the `apply` by alice@one";
 
 impl Project {
     /// Alice's apply is killed after creating `first`. Bob's next one would succeed.
@@ -42,6 +40,28 @@ impl Project {
         finished.text()
     }
 
+    fn unrecorded(&self) -> Vec<String> {
+        let list = self.result(&["recover", "staging"])["unrecorded"].take();
+        let entries = list.as_array().unwrap().iter();
+        entries.map(|entry| entry["address"].as_str().unwrap().to_owned()).collect()
+    }
+
+    #[track_caller]
+    fn refuse_all_changes(&self, address: &str) {
+        for command in [
+            &["apply"][..],
+            &["destroy"],
+            &["destroy", "--no-refresh"],
+            &["teardown"],
+            &["teardown", "--without-destroy"],
+        ] {
+            let text = self.world.run(&[command, &["staging", "--yes"]].concat());
+            assert_eq!(text.code, Some(1), "{command:?}: {}", text.text());
+            let is_explained = text.stderr.contains(address) && text.stderr.contains("recover");
+            assert!(is_explained || command[0] == "teardown", "{command:?}: {}", text.text());
+        }
+    }
+
     /// Returns the addresses in the note about unrecorded resources, if there is one.
     fn noted(&self) -> Option<String> {
         let text = self.output(&["backups", "staging"]);
@@ -55,10 +75,9 @@ fn other_machines_are_told_until_the_last_resource_is_resolved() {
     let Some(mut project) = Project::interrupted() else { return };
     let both = format!("{FIRST}, {SECOND}");
     project.use_machine("two");
-    let preview = project.output(&["preview", "staging"]);
-    assert!(preview.contains(NOTE) && !preview.contains("`refresh`"), "{preview}");
-    assert!(project.output(&["recover", "staging"]).contains(NOTE));
-    project.refuse(&["status", "staging"], &[NOTE, "recover the unrecorded resources, then run"]);
+    project.refuse(&["preview", "staging"], &[NOTE, "to recover"]);
+    assert_eq!(project.unrecorded(), [FIRST, SECOND]);
+    project.refuse(&["status", "staging"], &[NOTE, "to recover"]);
     project.output(&["refresh", "staging"]);
     assert_eq!(project.noted(), Some(both));
 
@@ -87,32 +106,17 @@ fn other_machines_are_told_until_the_last_resource_is_resolved() {
 }
 
 #[test]
-fn an_apply_elsewhere_warns_before_it_starts_and_ends_the_note() {
+fn another_machine_changes_nothing_until_it_has_recovered_and_the_first_can_follow() {
     let Some(mut project) = Project::interrupted() else { return };
-    let refusal = project.world.run(&["apply", "staging"]).text();
-    assert!(refusal.contains("to recover") && !refusal.contains(DUPLICATES), "{refusal}");
-
     project.use_machine("two");
-    // The way to go on if the first machine is gone.
+    project.refuse_all_changes(SECOND);
+
     project.output(&["recover", "staging", "--import", FIRST, "1"]);
     assert_eq!(project.noted().as_deref(), Some(SECOND));
-
-    let applied = project.world.run(&["apply", "staging"]);
-    assert_eq!(applied.code, Some(0), "{}", applied.text());
-    let (before, _) = applied.stderr.split_once("\napply: ").unwrap();
-    assert!(before.contains(DUPLICATES), "{}", applied.stderr);
+    project.refuse(&["apply", "staging"], &[SECOND]);
+    project.output(&["recover", "staging", "--absent", SECOND]);
     assert_eq!(project.noted(), None);
-}
-
-#[test]
-fn an_apply_elsewhere_does_not_prompt_and_the_first_machine_can_follow() {
-    let Some(mut project) = Project::interrupted() else { return };
-    project.use_machine("two");
-    let (mut terminal, host) = Terminal::start(&project.world, &["apply", "staging"]);
-    // This would decline a prompt.
-    terminal.press("n\n");
-    terminal.read_until("warning: this may duplicate");
-    assert_eq!(project.world.finish(host).code, Some(0));
+    assert_eq!(project.result(&["apply", "staging"])["counts"]["create"], 1);
 
     project.use_machine("one");
     project.refuse(&["preview", "staging"], &["to recover"]);
@@ -121,7 +125,7 @@ fn an_apply_elsewhere_does_not_prompt_and_the_first_machine_can_follow() {
 }
 
 #[test]
-fn a_refresh_records_what_a_killed_host_could_not() {
+fn a_killed_host_stops_changes_on_every_machine() {
     let Some(mut project) = Project::new() else { return };
     project.use_machine("one");
     project.world.set("COUNTERPART_AUTHOR", "alice@one");
@@ -137,11 +141,32 @@ fn a_refresh_records_what_a_killed_host_could_not() {
     let mut host = project.world.command(&["apply", "staging"]).spawn().unwrap();
     fs::write(pid_file, host.id().to_string()).unwrap();
     assert_eq!(host.wait().unwrap().code(), None);
-    assert_eq!(project.noted(), None);
+    project.world.wait_for_processes();
+    project.write("main.tf", DATA);
 
-    project.output(&["refresh", "staging"]);
+    // The first machine is gone.
     project.use_machine("two");
+    project.refuse_all_changes(FIRST);
+    project.output(&["refresh", "staging"]);
     assert_eq!(project.noted().as_deref(), Some(FIRST));
+
+    project.use_machine("three");
+    assert_eq!(project.unrecorded(), [FIRST]);
+    project.output(&["recover", "staging", "--import", FIRST, "1"]);
+    assert_eq!(project.result(&["destroy", "staging", "--yes"])["counts"]["delete"], 1);
+}
+
+#[test]
+fn an_ordinary_failure_leaves_nothing_to_recover() {
+    let Some(mut project) = Project::new() else { return };
+    let failing = DATA.replace("{}", "{\nprovisioner \"local-exec\" { command = \"false\" }\n}");
+    let next = format!("resource \"terraform_data\" \"second\" {{ input = {FIRST}.id }}");
+    project.write("main.tf", &(failing + &next));
+    project.refuse(&["apply", "staging"], &["OpenTofu failed"]);
+
+    project.use_machine("two");
+    assert_eq!(project.unrecorded(), [""; 0]);
+    assert_eq!(project.result(&["destroy", "staging", "--yes"])["counts"]["delete"], 1);
 }
 
 #[test]

@@ -179,3 +179,25 @@ fn databases_pass_the_kit() {
     );
     assert_eq!((scene.sql(&left).as_str(), scene.world.count("secrets")), ("0", 0));
 }
+
+#[test]
+fn a_password_is_rotated_without_a_prompt_although_a_protected_resource_refers_to_it() {
+    let Some(scene) = Scene::start() else { return };
+    let world = &scene.world;
+    declare(&scene, "shop-db", &scene.version, "5");
+    let directory = format!(
+        "- {{kind: managed-resource, type: directory, provisioner: 'http://{}', settings: true}}",
+        scene.address()
+    );
+    world.write("catalogue.yaml", &(world.read("catalogue.yaml") + &directory));
+    let dependent = "- {id: web, kind: managed-resource, type: directory, protected: true, \
+                     settings: {mode: '750', note: '${{ shop-db.password }}'}}";
+    world.write("application.yaml", &(world.read("application.yaml") + dependent));
+    world.json(&["apply"]);
+
+    let status = world.json(&["status"]);
+    let name = status[0]["outputs"]["database"].as_str().unwrap();
+    world.write(&password_file(name), "rotated-password");
+    assert_eq!(world.json(&["apply"])["changes"].as_array().unwrap().len(), 1);
+    assert_eq!(scene.as_application(name, "SELECT 1").as_deref(), Ok("1"));
+}

@@ -61,7 +61,10 @@ fn assert_removal_leaves_nothing(scene: &Scene, postgres: &Postgres) {
     assert_eq!(column(postgres, "oid"), "");
     assert_eq!(sql(postgres, "SELECT rolname FROM pg_roles WHERE rolname = 'shop'"), "");
     assert_eq!(
-        (scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")),
+        (
+            scene.world.count("secrets"),
+            scene.world.count(".provisioner/provisioner.db.modules/module")
+        ),
         (0, 0)
     );
 }
@@ -136,7 +139,12 @@ fn a_database_is_created_updated_protected_repaired_and_destroyed() {
     assert_ne!(column(&postgres, "oid"), "");
 
     assert_removal_leaves_nothing(&scene, &postgres);
-    for file in ["provisioner.db", "provisioner.db-wal", "serve.log", ".counterpart/control.db"] {
+    for file in [
+        ".provisioner/provisioner.db",
+        ".provisioner/provisioner.db-wal",
+        "serve.log",
+        ".counterpart/control.db",
+    ] {
         let bytes = std::fs::read(scene.world.file(file)).unwrap_or_default();
         assert!(!String::from_utf8_lossy(&bytes).contains(DATABASE_PASSWORD), "{file}");
     }

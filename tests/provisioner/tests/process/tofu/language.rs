@@ -1,14 +1,13 @@
 //! Language features that change how OpenTofu loads a module or ends a run.
 
-use std::fs::{self, Permissions};
-use std::os::unix::fs::PermissionsExt;
+use std::fs;
 use std::path::Path;
 
 use counterpart_test_support::components::soak_tests;
-use counterpart_test_support::tofu::{NEEDS_VALUES, SIMULATE_RETENTION};
+use counterpart_test_support::tofu::NEEDS_VALUES;
 use serde_json::{Map, Value, json};
 
-use super::scene::{Scene, assert_contains, resource};
+use super::scene::{NOTE, Scene, assert_contains, resource};
 
 const SAVE: &[&str] = &["plan", "--out", "next.plan"];
 const APPLY_SAVED: &[&str] = &["apply", "next.plan"];
@@ -58,13 +57,9 @@ fn a_saved_plan_stops_at_a_module_that_could_not_be_loaded() {
 
 #[test]
 fn a_removal_succeeds_and_names_the_resources_that_it_keeps() {
-    let Some(mut scene) = Scene::with_note() else { return };
-    let tofu = scene.tofu.program.display();
-    let script = format!("#!/bin/sh\ntofu='{tofu}'{SIMULATE_RETENTION}exec \"$tofu\" \"$@\"\n");
-    let wrapper = scene.world.file("wrapped-tofu");
-    fs::write(&wrapper, script).unwrap();
-    fs::set_permissions(&wrapper, Permissions::from_mode(0o700)).unwrap();
-    scene.restart_with(scene.serve().env("COUNTERPART_TOFU", wrapper));
+    let Some(scene) = Scene::with_note() else { return };
+    let kept = NOTE.replace("= var.disk", "= var.disk\nlifecycle { destroy = false }");
+    scene.world.write("module/main.tf", &kept);
     scene.declare(&[resource("one", &json!({ "note": "a" }))]);
     scene.expect(APPLY, 0, "create");
 

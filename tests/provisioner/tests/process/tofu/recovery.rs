@@ -42,7 +42,7 @@ fn recover_database(victim: Victim) {
     scene.declare(&[resource("shop", &json!({ "name": "shop" }))]);
     let mut failure = String::new();
     tofu.interrupt(&postgres, victim, || failure = scene.expect(&["apply"], 1, "OpenTofu failed"));
-    assert_contains(&failure, "only on this machine");
+    assert_contains(&failure, "unrecorded resources may exist");
     let created = oid().unwrap();
     assert_ne!(created, "");
 
@@ -50,7 +50,6 @@ fn recover_database(victim: Victim) {
     scene.expect(&["apply", "--yes"], 1, DATABASE);
     scene.declare(&[resource("shop", &json!({ "name": "shop" }))]);
     let refusal = scene.expect(&["apply"], 1, "unrecorded.txt");
-    assert_contains(&refusal, "only on this machine");
     assert_contains(&scene.world.read("serve.log"), "unrecorded resources block changes");
 
     let list = follow(&scene, &failure, &[], true);

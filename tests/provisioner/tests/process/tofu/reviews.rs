@@ -24,18 +24,17 @@ fn a_plan_shows_values_warnings_and_what_is_abandoned() {
         }
     "#;
     scene.world.write("module/more.tf", more);
-    let settings = json!({ "note": 15.10 });
+    let settings = json!({ "note": 15 });
     scene.asks_for_effects = false;
     let planned = scene.change("/plan", "updated", &settings).unwrap();
-    assert_contains(planned["description"].as_str().unwrap(), r#"input = "ten" -> "15.1""#);
+    assert_contains(planned["description"].as_str().unwrap(), r#"input = "ten" -> "15""#);
     assert!(planned["outputs"].is_null());
 
     scene.declare(&[protected("one", &settings)]);
-    let text = scene.expect(&["apply"], 0, r#""ten" -> "15.1""#);
+    let text = scene.expect(&["apply"], 0, r#""ten" -> "15""#);
     for part in [
         "forget terraform_data.old",
         "It is not ten.",
-        "warning: `note` has a number where the module expects a string",
         "warning: `terraform_data.old` will still exist, but will no longer belong to `test/one`",
     ] {
         assert_contains(&text, part);
@@ -108,7 +107,7 @@ fn what_only_the_catalogue_calls_sensitive_is_hidden_in_the_text_of_a_plan() {
 
 #[test]
 fn the_address_of_a_secret_causes_a_warning() {
-    const WARNING: &str = "warning: `note` will receive a secret's URL, not its value";
+    const WARNING: &str = "warning: `note` would receive a secret's URL, not its value";
     let Some(scene) = Scene::with_note() else { return };
     scene.world.write("module/main.tf", &NOTE.replace(r#"output "key""#, r#"output "password""#));
     let one = resource("one", &json!({ "note": "a" }));
@@ -119,6 +118,25 @@ fn the_address_of_a_secret_causes_a_warning() {
     let address = "https://vault.example.com/module.one.password.output";
     scene.declare(&[resource("two", &json!({ "note": address }))]);
     scene.expect(&["plan"], 0, WARNING);
+}
+
+#[test]
+fn an_input_that_would_not_arrive_as_meant_is_an_error() {
+    const URL: &str = "`key` would receive a secret's URL, not its value";
+    let Some(scene) = Scene::with_note() else { return };
+    scene.world.write("module/main.tf", &NOTE.replace(r#"output "key""#, r#"output "password""#));
+    let one = resource("one", &json!({ "note": "a" }));
+    let address = "https://vault.example.com/module.one.password.output";
+    for (settings, error) in [
+        (json!({ "note": 1.30 }), "variable `note` expects a string"),
+        (json!({ "note": "a", "key": "${KEY}" }), "`key`: this secret looks like a reference"),
+        (json!({ "note": "a", "key": "${{ one.password }}" }), URL),
+        (json!({ "note": "a", "key": address }), URL),
+    ] {
+        scene.declare(&[one.clone(), resource("two", &settings)]);
+        scene.expect(&["apply", "--yes"], 1, error);
+    }
+    assert_eq!(scene.world.json(&["status"]).as_array().unwrap().len(), 1);
 }
 
 #[test]

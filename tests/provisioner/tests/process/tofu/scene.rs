@@ -111,9 +111,9 @@ impl Scene {
 
     /// The folder of the only resource.
     pub(super) fn instance(&self) -> PathBuf {
-        let mut register =
-            std::fs::read_dir(self.world.file("provisioner.db.modules/module")).unwrap();
-        self.world.file("module-states/module").join(register.next().unwrap().unwrap().file_name())
+        let register = self.world.file(".provisioner/provisioner.db.modules/module");
+        let mut names = std::fs::read_dir(register).unwrap().map(|file| file.unwrap().file_name());
+        self.world.file("module-states/module").join(names.find(|it| it != ".gitignore").unwrap())
     }
 
     pub(super) fn address(&self) -> String {

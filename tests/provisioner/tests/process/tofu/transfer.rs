@@ -72,7 +72,7 @@ fn a_database_is_taken_in_changed_and_given_back() {
     transfer(&scene, "shop", &export("after.json"), true, "no longer manages");
     plain_tofu(&scene, &["plan", "-detailed-exitcode", "-var-file=../after.json"]);
     assert_eq!(databases("oid, datname"), before);
-    assert_eq!(scene.world.count("provisioner.db.modules/module"), 0);
+    assert_eq!(scene.world.count(".provisioner/provisioner.db.modules/module"), 0);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn an_existing_state_is_not_passed_over_silently() {
     plain_tofu(&scene, &["apply", "-auto-approve"]);
     scene.configure(Path::new("module"), "", &Map::new());
     scene.declare(&[resource("one", &json!({}))]);
-    scene.expect(&["plan"], 0, "has a `terraform.tfstate`, which is ignored");
+    scene.expect(&["plan"], 1, "`terraform.tfstate` would be created a second time");
 
     transfer(&scene, "one", &["export-state", "out"], false, "has no state");
     transfer(&scene, "one", &["import-state", "catalogue.yaml"], false, "is no state");

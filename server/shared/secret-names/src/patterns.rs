@@ -1,15 +1,13 @@
 //! Removal of text that looks like a secret.
 //!
-//! This is a second line of defence: providers must not log secrets. It guesses, so it is only for
-//! free text.
+//! It guesses, so it's only for text that people read, never for IDs or stored values.
 
 use std::sync::LazyLock;
 
 use counterpart_core::redaction::replace_ranges;
-use counterpart_secret_names::{SECRET_WORDS, find_url_passwords};
 use regex::{Captures, Regex};
 
-const REPLACEMENT: &str = "[redacted]";
+use crate::{SECRET_WORDS, find_url_passwords, is_secret_name};
 
 /// What follows the colon in permissions such as `secrets:read`.
 const ACTIONS: [&str; 9] =
@@ -49,16 +47,16 @@ static UNNAMED: LazyLock<Regex> = LazyLock::new(|| {
 ///
 /// Amazon Resource Names, hosts with their ports, and names of permissions stay, even if they
 /// contain such a name.
-pub fn redact(text: &str) -> String {
-    let text = redact_named(text);
-    let text = replace_ranges(&text, find_url_passwords(&text), REPLACEMENT);
+pub fn redact_patterns(text: &str, mask: &str) -> String {
+    let text = redact_named(text, mask);
+    let text = replace_ranges(&text, find_url_passwords(&text), mask);
     let replacement = |found: &Captures<'_>| {
-        format!("{}{REPLACEMENT}", found.name("bearer").map_or("", |before| before.as_str()))
+        format!("{}{mask}", found.name("bearer").map_or("", |before| before.as_str()))
     };
     UNNAMED.replace_all(&text, replacement).into_owned()
 }
 
-fn redact_named(text: &str) -> String {
+fn redact_named(text: &str, mask: &str) -> String {
     let mut redacted = String::new();
     let mut rest = text;
     while let Some(found) = NAME.captures(rest) {
@@ -70,7 +68,7 @@ fn redact_named(text: &str) -> String {
         let is_secret = guess.is_secret();
         redacted.push_str(whole.as_str());
         if is_secret {
-            redacted.push_str(REPLACEMENT);
+            redacted.push_str(mask);
             rest = &rest[value.len()..];
         }
     }
@@ -98,8 +96,7 @@ impl Guess<'_> {
         let Some(space) = self.sign.strip_prefix(':') else { return true };
         let is_part_of_name = self.before.ends_with([':', '/', '@']);
         let last_label = self.name.rsplit('.').next().unwrap_or_default();
-        let is_host = self.name.matches('.').count() >= 2
-            && !counterpart_secret_names::is_secret_name(last_label);
+        let is_host = self.name.matches('.').count() >= 2 && !is_secret_name(last_label);
         !(is_part_of_name || is_host || space.is_empty() && (self.is_port() || self.is_action()))
     }
 
@@ -121,7 +118,9 @@ fn expression(pattern: &str) -> Regex {
 
 #[cfg(test)]
 mod tests {
-    use super::redact;
+    fn redact(text: &str) -> String {
+        super::redact_patterns(text, "[redacted]")
+    }
 
     #[test]
     fn secrets_are_replaced() {

@@ -8,7 +8,9 @@ use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex};
 
 use flate2::read::GzDecoder;
-use opentelemetry_proto::tonic::collector::trace::v1::ExportTraceServiceRequest;
+use opentelemetry_proto::tonic::collector::trace::v1::{
+    ExportTracePartialSuccess, ExportTraceServiceRequest, ExportTraceServiceResponse,
+};
 use opentelemetry_proto::tonic::common::v1::{KeyValue, any_value};
 use opentelemetry_proto::tonic::trace::v1::status::StatusCode;
 use prost::Message;
@@ -43,13 +45,27 @@ pub struct Span {
 impl Collector {
     #[must_use]
     pub fn start() -> Self {
+        Self::responding(&ExportTraceServiceResponse::default())
+    }
+
+    /// Starts a collector that reports one rejected span in each successful response.
+    #[must_use]
+    pub fn rejecting(reason: &str) -> Self {
+        let rejection =
+            ExportTracePartialSuccess { rejected_spans: 1, error_message: reason.to_owned() };
+        Self::responding(&ExportTraceServiceResponse { partial_success: Some(rejection) })
+    }
+
+    fn responding(response: &ExportTraceServiceResponse) -> Self {
+        let response = response.encode_to_vec();
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let collector = Self { address: listener.local_addr().unwrap(), spans: Arc::default() };
         let spans = Arc::clone(&collector.spans);
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let spans = Arc::clone(&spans);
-                std::thread::spawn(move || receive(stream, &spans));
+                let response = response.clone();
+                std::thread::spawn(move || receive(stream, &spans, &response));
             }
         });
         collector
@@ -68,7 +84,7 @@ impl Collector {
 }
 
 /// Serves one request.
-fn receive(stream: TcpStream, spans: &Mutex<Vec<Span>>) -> Option<()> {
+fn receive(stream: TcpStream, spans: &Mutex<Vec<Span>>, response: &[u8]) -> Option<()> {
     let mut stream = BufReader::new(stream);
     let lines = stream.by_ref().lines().map_while(Result::ok);
     let head: Vec<String> =
@@ -87,8 +103,12 @@ fn receive(stream: TcpStream, spans: &Mutex<Vec<Span>>) -> Option<()> {
         .lock()
         .unwrap()
         .extend(decode(&body).into_iter().map(|span| Span { is_compressed, ..span }));
-    let response = "HTTP/1.1 200 OK\r\nContent-Type: application/x-protobuf\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
-    stream.get_mut().write_all(response.as_bytes()).ok()
+    let head = format!(
+        "HTTP/1.1 200 OK\r\nContent-Type: application/x-protobuf\r\nContent-Length: {}\r\n\
+         Connection: close\r\n\r\n",
+        response.len()
+    );
+    stream.get_mut().write_all(&[head.as_bytes(), response].concat()).ok()
 }
 
 fn decode(body: &[u8]) -> Vec<Span> {

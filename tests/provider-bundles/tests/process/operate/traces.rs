@@ -69,3 +69,16 @@ async fn one_trace_shows_request_gate_database_and_spicedb() {
     let own = collector.spans().into_iter().filter(|span| span.service == "counterpart-server");
     own.for_each(|span| assert!(!span.details.contains(MARK), "{span:?}"));
 }
+
+#[tokio::test]
+async fn spans_that_the_collector_rejects_are_logged() {
+    let world = World::new();
+    let collector = Collector::rejecting("over quota");
+    let mut command = world.serving();
+    command.env("OTEL_EXPORTER_OTLP_ENDPOINT", format!("http://{}", collector.address()));
+    let server = world.start(command);
+    world.caller(&server, "ada").get("/v1/provider-bundles").await.check(200, "");
+
+    let log = server.stop().await;
+    assert!(log.contains("rejected_spans") && log.contains("over quota"), "{log}");
+}

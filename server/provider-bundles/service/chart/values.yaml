@@ -51,7 +51,7 @@ issuer:
   keys: ""
 
 # Grants that are added at each start, such as `platform:plexsphere#admin@user:ada`.
-# Removing one here does not revoke it; `counterpart-server relationships delete` does.
+# Removing one here withdraws it, unless the list becomes empty.
 relationships: []
 
 # A Secret with the keys of pagination cursors. Without it, they are kept with the database.

@@ -117,8 +117,10 @@ pub struct LogState {
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum AccessChange<'a> {
-    /// Like [`Relationships::touch`].
-    Add(&'a [String]),
+    /// Like [`Relationships::touch`], for the lines of a relationships file. It also withdraws the
+    /// previous file's other lines, whoever else has granted them. That's urgent, but no
+    /// revocation, so a later file can grant them again. An empty list changes nothing.
+    LoadFile(&'a [String]),
     /// Like [`RelationshipLog::grant`].
     Grant(&'a [String]),
     /// Like [`RelationshipLog::revoke`].
@@ -138,4 +140,6 @@ pub struct AccessReport {
     pub changed: Vec<String>,
     /// Those of them that were revoked, and are granted again.
     pub restored: Vec<String>,
+    /// The grants that ended because their lines have left the relationships file; sorted.
+    pub withdrawn: Vec<String>,
 }

@@ -24,7 +24,7 @@ const WITH_DUMPS: [&str; 2] = ["50d1d47", "29a69570"];
 
 #[tokio::test]
 async fn bundle_databases() {
-    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570"] {
+    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570", "29296e9e"] {
         migrate_bundles(&Sample::open(release, "bundles"));
         // A second copy, which the server has to migrate by itself.
         serve_bundles(&Sample::open(release, "bundles")).await;
@@ -33,13 +33,27 @@ async fn bundle_databases() {
 
 #[tokio::test]
 async fn bundle_databases_in_postgres() {
-    for release in WITH_DUMPS {
+    for release in WITH_DUMPS.into_iter().chain(["29296e9e"]) {
         let sample = Sample::open(release, "bundles");
         let opened = in_postgres(sample, "bundles.db", "COUNTERPART_DATABASE_URL");
         let Some((sample, _postgres)) = opened else { return };
         migrate_bundles(&sample);
         serve_bundles(&sample).await;
     }
+}
+
+/// The release loaded a file with Zoe and Oscar, but didn't store which lines that had.
+#[test]
+fn a_line_is_only_withdrawn_if_it_leaves_the_file_after_the_upgrade() {
+    let sample = Sample::open("29296e9e", "bundles");
+    let load_without = |user: &str| {
+        sample.replace("relationships.yaml", &format!("user:{user}"), &format!("user:not-{user}"));
+        drop(sample.serve(&format!("{SERVER} serve"), ""));
+        sample.run(&format!("{SERVER} relationships export"))
+    };
+    assert!(load_without("oscar").contains("user:oscar"));
+    let left = load_without("zoe");
+    assert!(left.contains("user:oscar") && !left.contains("user:zoe"), "{left}");
 }
 
 fn migrate_bundles(sample: &Sample) {

@@ -74,7 +74,7 @@ pub(super) fn run(command: Command) -> CommandResult {
     match command {
         Command::Verify { database, archives, heads } => {
             let location = database.into_database()?;
-            moved::warn_if_moved(&location);
+            moved::refuse_if_moved(&location)?;
             runtime()?
                 .block_on(async { report(verify(&location, &archives, heads.as_deref()).await) })
         }

@@ -44,7 +44,7 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
         keys.as_deref(),
         progress_printer(),
     ))?;
-    moved::leave_note(&from, &to);
+    moved::leave_note(&from, &to)?;
     let rows: u64 = report.tables.iter().map(|table| table.copied).sum();
     let cursors = if keys.is_some() {
         "copied"

@@ -89,9 +89,8 @@ enum Command {
     /// Everything is copied in one transaction, including the cursor keys. Row counts and the audit
     /// chain are verified before committing.
     ///
-    /// This leaves a `.moved` file next to the SQLite file. Until you delete that marker, commands
-    /// refuse to change the file unless a server has it open. `serve` and commands that only read
-    /// print a warning.
+    /// This leaves a `.moved` file next to the SQLite file. Until you delete that marker, `serve`
+    /// and the other commands refuse to use the file.
     ///
     /// The copy fails if a server has already used the PostgreSQL database. In that case, recreate
     /// the database and copy the data before starting a server.
@@ -169,7 +168,7 @@ fn read_database(
     command: impl AsyncFnOnce(Database) -> CommandResult,
 ) -> CommandResult {
     let location = flag.into_database()?;
-    moved::warn_if_moved(&location);
+    moved::refuse_if_moved(&location)?;
     runtime()?.block_on(async { command(Database::open_to_read(&location).await?).await })
 }
 

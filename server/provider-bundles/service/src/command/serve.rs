@@ -15,9 +15,7 @@ pub(super) fn run(flags: ServeFlags) -> CommandResult {
     let settings = flags.into_settings()?;
     log::start(settings.log);
     check_variables::<ServeFlags>(&[ACCESS_VARIABLES, OWN_ACCESS_VARIABLES].concat())?;
-    if let Some(warning) = super::moved::warning(&settings.database) {
-        tracing::warn!("{warning}");
-    }
+    super::moved::refuse_if_moved(&settings.database)?;
     tokio::runtime::Runtime::new()?.block_on(serve(settings))?;
     Ok(ExitCode::SUCCESS)
 }

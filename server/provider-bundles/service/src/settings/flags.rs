@@ -66,8 +66,8 @@ pub(crate) struct ServeFlags {
     pub(super) cursor_keys_file: Option<String>,
     /// Relationships file (SpiceDB YAML); loaded at startup and on SIGHUP
     ///
-    /// If a line refers to a bundle or Cloud by its slug, or refers to another platform, the server
-    /// logs that line and loads the rest.
+    /// A line that has left the file since the last load is withdrawn. An empty or invalid file
+    /// changes nothing, and an invalid one keeps the server from starting.
     #[arg(long, env = "COUNTERPART_RELATIONSHIPS_FILE", value_name = "FILE")]
     pub(super) relationships_file: Option<String>,
     /// How often to poll an empty outbox, such as `200ms` or `1s` [default: 200ms]

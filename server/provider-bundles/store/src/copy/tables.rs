@@ -33,7 +33,7 @@ macro_rules! table {
 }
 
 /// In the order of their foreign keys. Triggers fill `revivals`.
-pub(super) const TABLES: [Table; 12] = [
+pub(super) const TABLES: [Table; 13] = [
     table!(
         "bundles",
         "id, display_name, slug, provider, packages, config_api_version, latest_version, \
@@ -51,6 +51,7 @@ pub(super) const TABLES: [Table; 12] = [
         "relationship_head",
         "id, head, urgent, copy_position, copy_marker, copy_token, installation"
     ),
+    table!("file_relationships", "relationship"),
     table!("announcements", "marker, at"),
     table!("deletions", "object, at"),
     table!(

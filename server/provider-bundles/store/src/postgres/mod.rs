@@ -35,8 +35,11 @@ use std::time::Duration;
 use uuid::Uuid;
 
 const SCHEMA_NAME: &str = "counterpart_bundles";
-const MIGRATIONS: &[&str] =
-    &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql")];
+const MIGRATIONS: &[&str] = &[
+    include_str!("migrations/0001.sql"),
+    include_str!("migrations/0002.sql"),
+    include_str!("migrations/0003.sql"),
+];
 const SCHEMA: Schema = Schema::new(SCHEMA_NAME, MIGRATIONS);
 
 /// A database on a PostgreSQL server. Clones share their connections and their leases.

@@ -23,7 +23,12 @@ pub(crate) async fn apply(
     relationships::lock_head(session).await?;
     let mut report = AccessReport::default();
     match change {
-        AccessChange::Add(given) => {
+        AccessChange::LoadFile([]) => {}
+        AccessChange::LoadFile(given) => {
+            let removed = relationships::replace_file(session, given).await?;
+            report.withdrawn =
+                relationships::in_states(session, &removed, &[State::Present]).await?;
+            relationships::withdraw(session, &report.withdrawn).await?;
             report.changed = relationships::in_states(session, given, &[State::Absent]).await?;
             relationships::touch(session, &report.changed).await?;
         }
@@ -62,7 +67,11 @@ pub(crate) fn audit_rows<'a>(
     };
     let changed = Cow::Borrowed(report.changed.as_slice());
     match change {
-        AccessChange::Add(_) | AccessChange::Grant(_) => vec![rows(GRANT, changed)],
+        AccessChange::LoadFile(_) => vec![
+            rows("relationship.withdraw", Cow::Borrowed(&report.withdrawn)),
+            rows(GRANT, changed),
+        ],
+        AccessChange::Grant(_) => vec![rows(GRANT, changed)],
         AccessChange::Revoke(_) | AccessChange::RemoveSubject { .. } => vec![rows(REVOKE, changed)],
         // Even without differences, a take-over stops the servers of other copies.
         AccessChange::TakeOver { deleted, added, .. } => vec![

@@ -98,6 +98,42 @@ pub(crate) async fn delete(
     write(session, &SQL, relationships, Urgency::Normal).await
 }
 
+/// Deletes relationships that are present, as an urgent change.
+pub(crate) async fn withdraw(
+    session: &mut impl Session,
+    relationships: &[String],
+) -> Result<(), StoreError> {
+    const SQL: Dialects =
+        with_given!(log!("SELECT relationship, $2 + number, 'deleted' FROM given WHERE true"));
+    write(session, &SQL, relationships, Urgency::Urgent).await
+}
+
+/// Stores the lines of a relationships file, and returns those that only the previous one had.
+pub(crate) async fn replace_file<S: Session>(
+    session: &mut S,
+    lines: &[String],
+) -> Result<Vec<String>, StoreError> {
+    const ADD: Dialects = with_given!(
+        "INSERT INTO file_relationships SELECT relationship FROM given WHERE true ON CONFLICT DO \
+         NOTHING"
+    );
+    const REMOVE: Dialects = with_given!(
+        "DELETE FROM file_relationships WHERE relationship IN (SELECT relationship FROM given)"
+    );
+    let previous = texts(&session.rows("SELECT relationship FROM file_relationships", &[]).await?)?;
+    let previous: BTreeSet<&str> = previous.iter().map(String::as_str).collect();
+    let next: BTreeSet<&str> = lines.iter().map(String::as_str).collect();
+    let added = Vec::from_iter(&next - &previous);
+    let removed = Vec::from_iter(&previous - &next);
+
+    for (statement, changed) in [(&ADD, &added), (&REMOVE, &removed)] {
+        for batch in changed.chunks(BATCH as usize) {
+            session.execute(S::dialect(statement), &[Arg::Texts(batch)]).await?;
+        }
+    }
+    Ok(removed.into_iter().map(str::to_owned).collect())
+}
+
 pub(crate) async fn revoke(
     session: &mut impl Session,
     relationships: &[String],

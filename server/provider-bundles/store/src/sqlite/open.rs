@@ -21,6 +21,7 @@ impl Sqlite {
         let options = options.into();
         let path = options.path.as_path();
         check_directory(path)?;
+        counterpart_files::ignore_unless_shared(directory(path), &[]);
         // SQLite itself would let several processes write in turn.
         let lock = FileLock::take(path, ".lock")?;
         let refused = |error| OpenError::from_sqlx(path, &error);
@@ -41,18 +42,13 @@ impl Sqlite {
         match SCHEMA.check(&to_read(&options)).await {
             // The second schema has all tables for granting and revoking, which must not wait for
             // the server's upgrade.
-            Ok(()) | Err(OpenError::Older { found: 2, .. }) => {
+            Ok(()) | Err(OpenError::Older { found: 2.., .. }) => {
                 Ok(Self::for_writing(&options, None))
             }
             // A server of the first schema would not notice the changes.
             Err(OpenError::Older { .. }) => Err(in_use),
             Err(error) => Err(error),
         }
-    }
-
-    /// Whether another process, such as a server, has the file open for writing.
-    pub fn is_in_use(path: &Path) -> bool {
-        matches!(FileLock::take(path, ".lock"), Err(OpenError::InUse(_)))
     }
 
     pub(crate) async fn check_schema(&self) -> Result<(), OpenError> {

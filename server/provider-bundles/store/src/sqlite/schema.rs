@@ -11,6 +11,7 @@ pub(super) const SCHEMA: Schema = Schema::new(
         include_str!("migrations/0001.sql"),
         include_str!("migrations/0002.sql"),
         include_str!("migrations/0003.sql"),
+        include_str!("migrations/0004.sql"),
     ],
 );
 
@@ -30,11 +31,16 @@ const VIEWS_FOR_SECOND: &str = "
     CREATE TEMP VIEW announcements AS SELECT '' AS marker, 0 AS at WHERE false;
     CREATE TEMP VIEW audit_anchors AS SELECT sequence, hash FROM audit WHERE false;";
 
+/// The same for the fourth migration.
+const VIEWS_FOR_THIRD: &str =
+    "CREATE TEMP VIEW file_relationships AS SELECT '' AS relationship WHERE false;";
+
 /// The schema of a file that can be read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FileSchema {
     First,
     Second,
+    Third,
     Current,
 }
 
@@ -43,6 +49,7 @@ impl FileSchema {
         match SCHEMA.check(file).await {
             Err(OpenError::Older { found: 1, .. }) => Ok(Self::First),
             Err(OpenError::Older { found: 2, .. }) => Ok(Self::Second),
+            Err(OpenError::Older { found: 3, .. }) => Ok(Self::Third),
             checked => checked.map(|()| Self::Current),
         }
     }
@@ -53,11 +60,8 @@ impl FileSchema {
         file: &SqliteConnectOptions,
     ) -> Result<SqliteConnection, sqlx::Error> {
         let mut connection = file.connect().await?;
-        if self == Self::First {
-            sqlx::raw_sql(VIEWS_FOR_FIRST).execute(&mut connection).await?;
-        }
-        if self != Self::Current {
-            sqlx::raw_sql(VIEWS_FOR_SECOND).execute(&mut connection).await?;
+        for views in &[VIEWS_FOR_FIRST, VIEWS_FOR_SECOND, VIEWS_FOR_THIRD][self as usize..] {
+            sqlx::raw_sql(*views).execute(&mut connection).await?;
         }
         Ok(connection)
     }

@@ -190,11 +190,11 @@ async fn a_newer_schema_is_rejected_and_left_unchanged() {
     let before = std::fs::read(&path).expect("read");
     let error = open_error(&path).await;
     assert_eq!(std::fs::read(&path).expect("read"), before, "the file is unchanged");
-    assert!(matches!(error, OpenError::Newer { found: 99, known: 3, .. }), "{error}");
+    assert!(matches!(error, OpenError::Newer { found: 99, known: 4, .. }), "{error}");
     let message = error.to_string();
     assert!(
         message.contains(
-            "has schema version 99, but this program supports only versions up to 3; run the newer"
+            "has schema version 99, but this program supports only versions up to 4; run the newer"
         ),
         "{message}"
     );

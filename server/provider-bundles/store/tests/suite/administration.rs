@@ -26,9 +26,9 @@ pub(crate) async fn only_real_changes_of_access_are_audited(store: Database, _: 
     let ada = viewers(&["user:ada", "user:ada"]);
     let both = viewers(&["user:ada", "user:bob"]);
     for step in [
-        AccessChange::Add(&ada),
+        AccessChange::LoadFile(&ada),
         AccessChange::Revoke(&ada),
-        AccessChange::Add(&both),
+        AccessChange::LoadFile(&both),
         AccessChange::Grant(&both),
     ] {
         assert_eq!(change(&store, step).await.len(), 1, "{step:?}");
@@ -67,7 +67,7 @@ pub(crate) async fn a_subject_is_removed_without_its_namesakes(store: Database, 
 pub(crate) async fn the_log_verifies_at_each_step_of_an_archive(store: Database, _: TestClock) {
     // More than one statement writes or deletes.
     let many: Vec<_> = (0..5_001).map(|number| format!("cloud:{number}#viewer@user:ada")).collect();
-    change(&store, AccessChange::Add(&many)).await;
+    change(&store, AccessChange::LoadFile(&many)).await;
     let end = store.head().await.expect("head");
     store.append(entry("kept").into()).await.expect("append");
     let other = AuditHead { hash: [1; 32], ..end };

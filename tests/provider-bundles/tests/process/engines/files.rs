@@ -1,32 +1,33 @@
 //! Relationships files as operators and SpiceDB's tools write them.
 
-use counterpart_provider_bundles_tests::process::{World, bundle};
+use counterpart_provider_bundles_tests::process::{World, bundle, run};
 use counterpart_store::{Relationships, Sqlite};
 use counterpart_test_support::root;
 
 use super::{BUNDLES, change, read_status, reload};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_id_in_upper_case_has_effect_and_a_slug_is_reported() {
+async fn an_id_in_upper_case_has_effect_and_a_slug_is_refused() {
     let world = World::new();
     let server = world.serve();
     let id = world.caller(&server, "ada").create(BUNDLES, bundle("shared", 0)).await;
     let eve = world.caller(&server, "eve");
     let viewer = format!("provider_bundle:{}#viewer@user:eve", id.to_uppercase());
-    world.write(
-        "relationships.yaml",
-        format!("relationships: |-\n  {viewer}\n  cloud:shared#viewer@user:eve\n"),
-    );
+    world.write("relationships.yaml", &viewer);
     reload(&server).await;
     assert_eq!(read_status(&eve, &id).await, 200);
-    let reason = "line 3: `shared` is not the id of a cloud";
-    assert!(server.said().contains(reason), "{}", server.said());
-    let (code, text) = world.run(&["relationships", "touch", "relationships.yaml"]);
-    assert!(code == Some(1) && text.contains(reason), "{text}");
-
     change(&world, "delete", &viewer);
     reload(&server).await;
     assert_eq!(read_status(&eve, &id).await, 403);
+    server.stop().await;
+
+    world.write("relationships.yaml", format!("{viewer}\ncloud:shared#viewer@user:eve\n"));
+    let touch = world.command(&["relationships", "touch", "relationships.yaml"]);
+    for mut command in [world.serving(), touch] {
+        let (code, text) = run(&mut command);
+        let reason = "line 2: `shared` is not the id of a cloud";
+        assert!(code == Some(1) && text.contains(reason), "{text}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -8,6 +8,7 @@ mod replicas;
 mod revocation;
 mod take_over;
 mod upgrade;
+mod withdrawal;
 
 use counterpart_provider_bundles_tests::process::{Caller, Server, World, eventually};
 use nix::sys::signal::Signal;
@@ -30,6 +31,16 @@ async fn reload(server: &Server) {
     let before = loads();
     server.signal(Signal::SIGHUP);
     eventually("the file is loaded again", async || loads() > before).await;
+}
+
+/// Subject, operation and relation of the audit rows about a relationship.
+fn audited(world: &World, relationship: &str) -> Vec<String> {
+    let export = world.done(&["audit", "export"]);
+    let rows = export.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).unwrap());
+    let describe = |row: serde_json::Value| {
+        ["subject", "operation", "relation"].map(|name| row[name].as_str().unwrap()).join(" ")
+    };
+    rows.filter(|row| row["object"] == relationship).map(describe).collect()
 }
 
 async fn metric(server: &Server, name: &str) -> u64 {

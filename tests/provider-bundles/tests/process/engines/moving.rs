@@ -27,7 +27,7 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         "--jwt-audience",
         TOKENS[1].1,
     ]);
-    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570"] {
+    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570", "29296e9e"] {
         let sample = root().join(format!("tests/compatibility/fixtures/{release}/data/bundles"));
         let read = |name: &str| fs::read_to_string(sample.join(name)).unwrap();
         fs::copy(sample.join("bundles.db"), world.file(&format!("{release}.db"))).unwrap();
@@ -40,14 +40,10 @@ async fn databases_of_the_releases_move_with_identical_responses() {
             output.contains("bundles: 3 of 3 rows") && !output.contains("the-password"),
             "{output}"
         );
+        fs::remove_file(world.file(&format!("{release}.db.moved"))).unwrap();
         for command in [["audit", "export"], ["audit", "verify"], ["relationships", "export"]] {
             let print = |url: &str| world.done(&[command[0], command[1], "--database-url", url]);
-            let of_file = print(&from);
-            // Only the file has this warning. Both warn if rows are archived.
-            let (warnings, rest): (Vec<_>, Vec<_>) =
-                of_file.lines().partition(|line| line.contains("was copied to"));
-            assert_eq!(warnings.len(), 1, "{of_file}");
-            assert_eq!(print(&to).lines().collect::<Vec<_>>(), rest);
+            assert_eq!(print(&to), print(&from));
         }
         let (code, text) = world.run(&["migrate-data", "--from", &from, "--to", &to]);
         assert!(code == Some(1) && text.contains("empty"), "{text}");
@@ -72,13 +68,13 @@ async fn databases_of_the_releases_move_with_identical_responses() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_old_file_refuses_changes_until_the_operator_returns_to_it() {
+async fn the_old_file_is_refused_until_the_operator_returns_to_it() {
     const FILE: &str = "sqlite://bundles.db";
-    const WARNING: &str = "`bundles.db` was copied to `postgres://";
+    const REASON: &str = "`bundles.db` was copied to `postgres://";
     let Some(world) = World::on(Engines::POSTGRES) else { return };
     let on_file = |arguments: &[&str]| world.done(&[arguments, &["--database-url", FILE]].concat());
     let touch = || on_file(&["relationships", "touch", "relationships.yaml"]);
-    assert!(!touch().contains(WARNING));
+    touch();
     on_file(&["audit", "archive", "--through", "2", "first.jsonl"]);
     let verdict = on_file(&["audit", "verify", "first.jsonl"]);
     world.done(&["migrate-data", "--from", FILE, "--to", world.database_url()]);
@@ -90,19 +86,20 @@ async fn the_old_file_refuses_changes_until_the_operator_returns_to_it() {
         &["relationships", "touch", "relationships.yaml"],
         &["audit", "archive", "--through", "3", "second.jsonl"],
         &["migrate"],
+        &["relationships", "revoked"],
+        &["audit", "verify"],
+        &["backup", "copy.db"],
+        &["serve", "--listen", "127.0.0.1:0"],
     ] {
         let (code, text) = world.run(&[change, &["--database-url", FILE]].concat());
-        assert!(code == Some(1) && text.contains(WARNING), "{change:?}: {text}");
+        assert!(code == Some(1) && text.contains(REASON), "{change:?}: {text}");
         assert!(!text.contains("the-password"), "{text}");
     }
-    assert!(on_file(&["relationships", "revoked"]).starts_with("relationships: |-\nwarning: "));
 
-    let server = world.serve_with(&[("DATABASE_URL", FILE)]);
-    assert!(touch().contains(WARNING));
-    world.caller(&server, "ada").create(BUNDLES, bundle("amber", 0)).await;
-    assert!(server.stop().await.contains(WARNING));
     fs::remove_file(world.file("bundles.db.moved")).unwrap();
-    assert!(!touch().contains(WARNING));
+    touch();
+    let server = world.serve_with(&[("DATABASE_URL", FILE)]);
+    world.caller(&server, "ada").create(BUNDLES, bundle("amber", 0)).await;
 }
 
 /// Cursors are encrypted with a random nonce.

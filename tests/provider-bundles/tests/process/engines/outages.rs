@@ -27,7 +27,8 @@ async fn without_spicedb_nothing_is_decided_until_it_returns() {
 
     world.spicedb().crash();
     is_undecided().await;
-    world.write("relationships.yaml", "platform:plexsphere#auditor@user:ida");
+    let lines = "platform:plexsphere#admin@user:ada\nplatform:plexsphere#auditor@user:ida";
+    world.write("relationships.yaml", lines);
     reload(&server).await;
     world.spicedb().restart();
     eventually("the empty SpiceDB is filled", async || is_ready(&server).await).await;

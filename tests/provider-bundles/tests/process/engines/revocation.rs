@@ -4,7 +4,7 @@ use counterpart_provider_bundles_tests::process::{
     Engines, Server, World, bundle, eventually, own, run,
 };
 
-use super::{BUNDLES, change, read_status, reload};
+use super::{BUNDLES, audited, change, read_status, reload};
 
 /// The relationships file of every world has this line.
 const ZOE: &str = "platform:plexsphere#admin@user:zoe";
@@ -75,16 +75,6 @@ async fn revoke_and_grant<const N: usize>(engines: Engines) {
     let history = audited(&world, &format!("provider_bundle:{id}#bundle_admin@user:ada"));
     assert_eq!(history, ["operator:grace RemoveSubject relationship.revoke"]);
     expect(&servers, 200).await;
-}
-
-/// Subject, operation and relation of the audit rows about a relationship.
-fn audited(world: &World, relationship: &str) -> Vec<String> {
-    let export = world.done(&["audit", "export"]);
-    let rows = export.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).unwrap());
-    let describe = |row: serde_json::Value| {
-        ["subject", "operation", "relation"].map(|name| row[name].as_str().unwrap()).join(" ")
-    };
-    rows.filter(|row| row["object"] == relationship).map(describe).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]

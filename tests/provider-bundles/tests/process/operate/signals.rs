@@ -28,8 +28,7 @@ async fn sighup_reloads_relationships() {
     server.signal(Signal::SIGHUP);
     eventually("eve may create", async || create().await.status == 400).await;
     let all = world.done(&["relationships", "export"]);
-    // Reloading adds relationships and never removes any.
-    assert!(all.contains("user:ada") && all.contains("user:eve"), "{all}");
+    assert!(!all.contains("user:ada") && all.contains("user:eve"), "{all}");
     server.stop().await;
 }
 

@@ -66,6 +66,9 @@ pub trait System {
     /// Starts a change as a container's first process, and sends that process `signal` with
     /// [`Faults::stop_at_hook`]. Afterward, the system is ready for the next change.
     fn stop_during(&mut self, faults: &Faults, change: Change, signal: &str);
+
+    /// Empties the list of unrecorded resources that the system has besides `unrecorded.txt`.
+    fn declare_absent(&self, _: &Faults) {}
 }
 
 /// Returns the changes and phases to test: one in CI, and all of them in a soak run.
@@ -153,6 +156,7 @@ impl Faults {
         // The operator deletes the resources, and then the list instead of using `recover`.
         self.write("ledger", "");
         assert!(self.namespace.run("find disk -name unrecorded.txt -delete"));
+        system.declare_absent(self);
         assert_eq!(system.run(self, change), Ok(()), "{context}");
         self.check_complete(system, (change, phase));
     }

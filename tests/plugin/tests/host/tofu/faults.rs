@@ -18,6 +18,18 @@ impl System for Project {
         faults.stop_at_hook(host.id(), signal);
         self.world.finish(host);
     }
+
+    fn declare_absent(&self, faults: &Faults) {
+        let recover = |flags: &[&str]| {
+            let command = self.world.command(&[&["recover", "staging"], flags].concat());
+            let output = faults.contain(&command).output().unwrap();
+            assert!(output.status.success(), "{output:?}");
+            String::from_utf8(output.stdout).unwrap()
+        };
+        for address in recover(&[]).split_whitespace().filter(|it| it.starts_with("terraform_")) {
+            recover(&["--absent", address]);
+        }
+    }
 }
 
 fn start(project: &Project, faults: &Faults, change: Change) -> Child {

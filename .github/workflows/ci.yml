@@ -42,9 +42,11 @@ jobs:
       - uses: actions/setup-python@v6
         with: { python-version-file: counterpart/.python-version }
       - uses: mamba-org/setup-micromamba@v3
+      - uses: opentofu/setup-opentofu@v2
+        with: { tofu_wrapper: false }
       # Some tests mount a small disk or an image's folders in a user namespace, which Ubuntu restricts.
       - run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
-      - run: counterpart/.ci/run --all
+      - run: COUNTERPART_LATEST_TOFU=$(command -v tofu) counterpart/.ci/run --all
         env:
           COUNTERPART_CHROMIUM: /usr/bin/google-chrome
 

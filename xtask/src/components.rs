@@ -199,8 +199,8 @@ pub(crate) const ALL: &[Component] = &[
         variable: "COUNTERPART_TOFU",
         // One in `PATH` would lack the providers.
         program: None,
-        needs: "`bin/tofu` of OpenTofu 1.12 or later, next to the `plugins` directory of \
-                conda-forge's `terraform-provider-local` and `terraform-provider-postgresql`",
+        needs: "`bin/tofu` of an environment with conda-forge's `opentofu=1.11.5`, \
+                `terraform-provider-local` and `terraform-provider-postgresql`",
     },
     Component {
         name: "Schemathesis",

@@ -27,6 +27,31 @@ module "child" { source = "./${var.size}" }
 output "size" { value = var.size }
 "#;
 
+/// Shell code for a wrapper around `$tofu`. It makes OpenTofu 1.11 report what 1.12 does if a
+/// module's only resource has `lifecycle { destroy = false }`.
+pub const SIMULATE_RETENTION: &str = r#"
+for argument; do case $argument in -state=*) state=${argument#-state=} ;; esac; done
+case "$*" in
+show*-json*tfplan)
+    "$tofu" "$@" | sed 's/"actions":\["delete"\]/"actions":["forget"]/'
+    exit ;;
+apply*)
+    "$tofu" "$@" || exit
+    marked=$(sed 's/"schema_version"/"skip_destroy":true,&/' "$state")
+    printf '%s\n' "$marked" >"$state"
+    grep -q skip_destroy "$state" && exit
+    printf '{"type":"diagnostic","diagnostic":{"severity":"error","summary":"%s"}}\n' \
+        'Destroy was successful but left behind forgotten instances'
+    exit 1 ;;
+esac
+"#;
+
+/// Returns true if a program has `lifecycle { destroy = false }`, and needs no simulation.
+pub fn has_retention(program: &Path) -> bool {
+    let version = std::process::Command::new(program).arg("version").output();
+    !version.expect("OpenTofu runs").stdout.starts_with(b"OpenTofu v1.11.")
+}
+
 /// The sources that modules name. conda-forge installs every provider as one of
 /// `registry.terraform.io/hashicorp`.
 const PROVIDERS: &[(&str, &str)] = &[("hashicorp", "local"), ("cyrilgdn", "postgresql")];

@@ -1,6 +1,6 @@
 //! Language features that change how OpenTofu loads a module or ends a run.
 
-use counterpart_test_support::tofu::NEEDS_VALUES;
+use counterpart_test_support::tofu::{NEEDS_VALUES, SIMULATE_RETENTION, has_retention};
 use serde_json::json;
 
 use super::{DATA, Project};
@@ -30,8 +30,13 @@ fn a_module_can_need_variables_while_it_loads() {
 #[test]
 fn destroy_succeeds_and_names_the_resources_that_it_keeps() {
     const WARNING: &str = "`terraform_data.first` has `destroy = false`";
-    let Some(project) = Project::new() else { return };
-    project.write("main.tf", &DATA.replace("{}", "{\nlifecycle { destroy = false }\n}"));
+    let Some(mut project) = Project::new() else { return };
+    if has_retention(&project.tofu) {
+        project.write("main.tf", &DATA.replace("{}", "{\nlifecycle { destroy = false }\n}"));
+    } else {
+        project.run_before_tofu(&format!("tofu='{}'{SIMULATE_RETENTION}", project.tofu.display()));
+        project.write("main.tf", DATA);
+    }
     project.result(APPLY);
 
     project.refuse(&["destroy", "staging", "--no-refresh"], &[WARNING]);

@@ -1,10 +1,11 @@
 //! Language features that change how OpenTofu loads a module or ends a run.
 
-use std::fs;
+use std::fs::{self, Permissions};
+use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use counterpart_test_support::components::soak_tests;
-use counterpart_test_support::tofu::NEEDS_VALUES;
+use counterpart_test_support::tofu::{NEEDS_VALUES, SIMULATE_RETENTION, has_retention};
 use serde_json::{Map, Value, json};
 
 use super::scene::{NOTE, Scene, assert_contains, resource};
@@ -57,9 +58,18 @@ fn a_saved_plan_stops_at_a_module_that_could_not_be_loaded() {
 
 #[test]
 fn a_removal_succeeds_and_names_the_resources_that_it_keeps() {
-    let Some(scene) = Scene::with_note() else { return };
-    let kept = NOTE.replace("= var.disk", "= var.disk\nlifecycle { destroy = false }");
-    scene.world.write("module/main.tf", &kept);
+    let Some(mut scene) = Scene::with_note() else { return };
+    if has_retention(&scene.tofu.program) {
+        let kept = NOTE.replace("= var.disk", "= var.disk\nlifecycle { destroy = false }");
+        scene.world.write("module/main.tf", &kept);
+    } else {
+        let tofu = scene.tofu.program.display();
+        let script = format!("#!/bin/sh\ntofu='{tofu}'{SIMULATE_RETENTION}exec \"$tofu\" \"$@\"\n");
+        let wrapper = scene.world.file("wrapped-tofu");
+        fs::write(&wrapper, script).unwrap();
+        fs::set_permissions(&wrapper, Permissions::from_mode(0o700)).unwrap();
+        scene.restart_with(scene.serve().env("COUNTERPART_TOFU", wrapper));
+    }
     scene.declare(&[resource("one", &json!({ "note": "a" }))]);
     scene.expect(APPLY, 0, "create");
 

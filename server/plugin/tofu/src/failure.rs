@@ -27,7 +27,9 @@ pub(crate) fn failure<E: StackError>(outcome: Outcome, error: Error) -> E {
         Error::Cancelled => Cancelled::new(outcome, "OpenTofu has stopped").into(),
         Error::Settings(_) => Invalid { outcome, ..settings::invalid(problems(&error)) }.into(),
         Error::Module(message) => Invalid::new(outcome, message).into(),
-        Error::State(_) | Error::OtherLineage => Integrity::new(outcome, error.to_string()).into(),
+        Error::State(_) | Error::OtherLineage(_) => {
+            Integrity::new(outcome, error.to_string()).into()
+        }
         _ => Upstream::new(outcome, error.to_string()).into(),
     }
 }

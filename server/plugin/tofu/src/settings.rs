@@ -112,7 +112,8 @@ impl Checked {
         }
 
         let references = supplied.pointers();
-        let mut mistakes = Vec::from_iter(left_out(&self.state.module));
+        let outside = self.state.module.left_out().iter().map(|path| path.display().to_string());
+        let mut mistakes = Vec::from_iter(outside.map(|path| left_out("/module", &path)));
         for variable in &self.declared {
             let Some(value) = variables.get(&variable.name) else { continue };
             let at = pointer(&variable.name);
@@ -122,6 +123,8 @@ impl Checked {
             for (at, text) in texts(value, &at) {
                 if variable.sensitive && looks_like_reference(text) && !references.contains(&at) {
                     mistakes.push(error(&at, "reference", UNEXPANDED_SECRET));
+                } else if self.state.module.leaves_out(module, text) {
+                    mistakes.push(left_out(&at, text));
                 }
             }
         }
@@ -174,16 +177,14 @@ fn read_module(folder: &Path) -> Result<Snapshot, Error> {
     Snapshot::read(folder)
 }
 
-/// To store these files would change what the stacks of earlier releases receive.
-fn left_out(module: &Snapshot) -> Option<Problem> {
-    let names: Vec<String> =
-        module.left_out().iter().map(|path| format!("`{}`", path.display())).collect();
+/// The error for a path outside the module. Storing that file would change what the stacks of
+/// earlier releases receive.
+fn left_out(pointer: &str, path: &str) -> Problem {
     let message = format!(
-        "OpenTofu wouldn't find {}, since only the module and those that it calls are stored; \
-         move or link these files into the module's directory, and change their paths",
-        names.join(", ")
+        "OpenTofu wouldn't find `{path}`, since only the module and those that it calls are \
+         stored; move or link it into the module's directory, and change the path"
     );
-    (!names.is_empty()).then(|| error("/module", "outside", &message))
+    error(pointer, "outside", &message)
 }
 
 /// Returns the variables that the module declares.

@@ -1,6 +1,6 @@
 //! The errors of all operations.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{fmt, io};
 
 /// Why an operation has failed. The text is complete, and contains no sensitive value.
@@ -34,10 +34,10 @@ pub enum Error {
     State(String),
     /// The state to import and the stored one both have resources, and no common origin.
     #[error(
-        "the instance's folder has another state with resources (its lineage differs); move the \
-         folder away if those resources are gone or managed elsewhere"
+        "`{0}` has another state with resources (its lineage differs); move that folder away if \
+         those resources are gone or managed elsewhere"
     )]
-    OtherLineage,
+    OtherLineage(PathBuf),
     /// One of the user's commands has failed.
     #[error("{0}")]
     Command(String),

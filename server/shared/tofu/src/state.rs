@@ -185,7 +185,7 @@ impl State {
     }
 
     /// Decides whether this state may replace the stored one without losing track of a resource.
-    pub(crate) fn import_over(&self, stored: &Self) -> Result<Import, Error> {
+    pub(crate) fn import_over(&self, stored: &Self, folder: &Path) -> Result<Import, Error> {
         if self.lineage == stored.lineage {
             return Ok(if stored.serial > self.serial {
                 Import::KeptNewer
@@ -196,7 +196,7 @@ impl State {
         match (stored.resources.is_empty(), self.resources.is_empty()) {
             (true, _) => Ok(Import::Stored),
             (false, true) => Ok(Import::KeptNewer),
-            (false, false) => Err(Error::OtherLineage),
+            (false, false) => Err(Error::OtherLineage(folder.to_owned())),
         }
     }
 }

@@ -45,11 +45,15 @@ impl Variable {
     /// with an error each. JSON has lost their spelling, so `1.30` would become `"1.3"`.
     pub fn inexact_strings(&self, value: &Value) -> Vec<(String, String)> {
         let message = format!(
-            "variable `{}` expects a string, but this number would lose trailing zeros, as in \
+            "variable `{}` expects a string, but this number could lose trailing zeros, as in \
              \"1.3\" for 1.30; put it in quotes",
             self.name
         );
-        let pointers = numbers_for_strings(&self.schema, value, "");
+        // Without a type, only the default shows that a string is meant.
+        let is_text =
+            self.schema == json!({}) && self.default.as_ref().is_some_and(Value::is_string);
+        let schema = if is_text { &json!({ "type": "string" }) } else { &self.schema };
+        let pointers = numbers_for_strings(schema, value, "");
         pointers.into_iter().map(|pointer| (pointer, message.clone())).collect()
     }
 }

@@ -233,8 +233,10 @@ impl Workspace {
     /// Stores a state, unless the stored one is newer. Of two unrelated states, the one with
     /// resources counts as newer.
     pub fn import_state(&mut self, state: &State) -> Result<Import, Error> {
-        let import =
-            self.state()?.map_or(Ok(Import::Stored), |stored| state.import_over(&stored))?;
+        let import = match self.state()? {
+            Some(stored) => state.import_over(&stored, &self.folder.root)?,
+            None => Import::Stored,
+        };
         if import == Import::Stored {
             self.replace_state(state)?;
         }

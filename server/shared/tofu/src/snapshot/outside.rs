@@ -29,7 +29,9 @@ fn paths_to_parents(line: &str) -> impl Iterator<Item = &str> {
     starts.filter_map(|rest| {
         let path = &rest[..rest.find(['"', '$', '%', '*', '{', '?'])?];
         let is_complete = rest[path.len()..].starts_with('"');
-        let path = if is_complete { path } else { path.rsplit_once('/')?.0 };
+        // After a space, the rest of a shell command follows, and not the rest of a name.
+        let directory = path.rsplit_once('/').filter(|(_, name)| !name.contains(' '));
+        let path = if is_complete { path } else { directory?.0 };
         (path.split('/').next() == Some("..")).then_some(path)
     })
 }

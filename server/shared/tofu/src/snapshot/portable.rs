@@ -62,6 +62,14 @@ impl Snapshot {
         &self.left_out
     }
 
+    /// Returns true if a variable's value names a file around `module` that isn't stored.
+    pub fn leaves_out(&self, module: &Path, value: &str) -> bool {
+        let path = normalize(Path::new(value));
+        path.starts_with("..")
+            && module.join(&path).exists()
+            && !self.files.keys().any(|file| file.starts_with(&path))
+    }
+
     /// The files that differ in `module` and could decide a removal, by the rule of
     /// [`Workspace::is_removal_edited`]. Of a mode, only the permission to execute counts, since
     /// the rest differs between checkouts.

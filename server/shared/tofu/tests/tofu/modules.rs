@@ -210,7 +210,7 @@ async fn an_unrelated_state_does_not_replace_one_with_resources() {
     };
     let mut workspace = fixture.open().await;
     assert_eq!(workspace.import_state(&state("first")).unwrap(), Import::Stored);
-    assert!(matches!(workspace.import_state(&state("second")), Err(Error::OtherLineage)));
+    assert!(matches!(workspace.import_state(&state("second")), Err(Error::OtherLineage(_))));
     assert_eq!(workspace.state().unwrap().unwrap().resources(), [r#"a.b["c"]"#]);
     assert!(matches!(State::from_bytes(b"{".to_vec()), Err(Error::State(_))));
 }

@@ -167,6 +167,7 @@ fn a_snapshot_names_the_files_that_it_leaves_out() {
           c = file("../absent")
           d = templatefile("${path.root}/../pages/${var.page}.html", {})
           e = "wait..."
+          f = "mkdir ${path.module}/../build && cd ${var.dir}"
         }
     "#;
     let Some(fixture) = Fixture::new(module) else { return };

@@ -31,6 +31,7 @@ fn an_input_that_would_not_arrive_as_written_is_an_error() {
         variable "share" { type = number }
         variable "word" { sensitive = true }
         variable "script" {}
+        variable "untyped" { default = "1.29" }
     "#;
     project.write("main.tf", &format!("{module}{DATA}"));
     project.world.set("WORD", "${LITERAL}");
@@ -39,6 +40,10 @@ fn an_input_that_would_not_arrive_as_written_is_an_error() {
     let applied = project.world.run(&["apply", "staging"]);
     let ignored = "this provider ignores `application.version`, `region`;";
     assert!(applied.code == Some(0) && applied.stderr.contains(ignored), "{applied:?}");
+
+    fs::create_dir(project.world.path("pages")).unwrap();
+    project.configure_variables(&right.replace("'${HOME}'", "../pages, untyped: 1.30"));
+    project.refuse(&["validate"], &["wouldn't find `../pages`", "`untyped` expects a string"]);
 
     let outside = r#"output "policies" { value = fileset("${path.module}/../policies", "*") }"#;
     project.write("outside.tf", outside);

@@ -96,6 +96,10 @@ async fn the_old_file_is_refused_until_the_operator_returns_to_it() {
         assert!(!text.contains("the-password"), "{text}");
     }
 
+    std::os::unix::fs::symlink("bundles.db", world.file("link.db")).unwrap();
+    let (code, text) = world.run(&["backup", "copy.db", "--database-url", "sqlite://link.db"]);
+    assert!(code == Some(1) && text.contains("bundles.db.moved"), "{text}");
+
     fs::remove_file(world.file("bundles.db.moved")).unwrap();
     touch();
     let server = world.serve_with(&[("DATABASE_URL", FILE)]);

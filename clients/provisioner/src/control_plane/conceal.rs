@@ -46,12 +46,12 @@ impl ControlPlane {
                 let is_secret = marks.is_marked(name)
                     || marks.has_secret_name(&format!("{}{pointer}", join("", name)))
                     || text.contains("PRIVATE KEY-----");
-                if !is_secret {
-                    secrets.redact_output(text)
-                } else if is_reference_to_secret(text) && !text.contains('?') || text.is_empty() {
-                    text.to_owned()
-                } else {
+                // A secret's own URL isn't secret, unless it contains one.
+                let is_address = is_reference_to_secret(text) && !text.contains('?');
+                if is_secret && !is_address && !text.is_empty() {
                     MASK.to_owned()
+                } else {
+                    secrets.redact_output(text)
                 }
             });
         }

@@ -198,12 +198,14 @@ fn find_look_alikes(document: &mut Document, at: &str, settings: &Settings) -> V
         visit_texts(value, &join("", name), &mut |pointer, text| {
             let in_file = format!("{at}/settings{pointer}");
             let text = text.replace("${{", " ");
-            if looks_like_reference(&text) && !document.has_external(&in_file) {
+            let is_url_password = has_reference_as_password(&text);
+            if (is_url_password || looks_like_reference(&text)) && !document.has_external(&in_file)
+            {
                 document.warn(&in_file, message);
                 found.push(LookAlike {
                     setting: name.clone(),
                     pointer: pointer.to_owned(),
-                    is_url_password: has_reference_as_password(&text),
+                    is_url_password,
                 });
             }
         });

@@ -117,7 +117,7 @@ async fn only_the_owner_can_read_the_files() {
     let files: Vec<_> =
         fs::read_dir(folder.file().parent().unwrap()).unwrap().map(Result::unwrap).collect();
     assert!(files.len() >= 4, "{files:?}");
-    for file in files {
+    for file in files.into_iter().filter(|file| file.file_name() != ".gitignore") {
         assert_eq!(file.metadata().unwrap().permissions().mode() & 0o777, 0o600, "{file:?}");
     }
 }

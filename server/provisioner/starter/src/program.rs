@@ -124,7 +124,7 @@ impl ServerFlags {
         log::start(settings.log);
         let checked = check_variables::<CommandLine<Own>>(TOKEN_VARIABLES);
         // With a token, a similar variable opens nothing. It may be meant for the control plane.
-        if settings.token.is_none() {
+        if settings.token.is_none() && !self.allow_anonymous_callers {
             checked?;
         }
         tokio::runtime::Runtime::new()?.block_on(command(self))

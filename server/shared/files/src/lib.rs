@@ -118,7 +118,8 @@ pub fn create_private_directory(directory: &Path) -> io::Result<()> {
 /// Only use it for a directory that can't hold the user's own files.
 pub fn create_ignored_directory(directory: &Path) -> io::Result<()> {
     create_private_directory(directory)?;
-    ignore_in_git(directory)
+    ignore_in_git(directory);
+    Ok(())
 }
 
 /// Tells Git to ignore a directory that the user has chosen, unless it holds their own files. Call
@@ -130,18 +131,17 @@ pub fn ignore_unless_shared(directory: &Path, default_names: &[&str]) {
     let Some(name) = directory.file_name() else { return };
     let is_empty = || fs::read_dir(directory).is_ok_and(|mut entries| entries.next().is_none());
     if default_names.iter().any(|default| name == *default) || is_empty() {
-        // It may be mounted read-only.
-        let _ = ignore_in_git(directory);
+        ignore_in_git(directory);
     }
 }
 
-fn ignore_in_git(directory: &Path) -> io::Result<()> {
+fn ignore_in_git(directory: &Path) {
     let path = directory.join(".gitignore");
     // A crash can leave the file empty.
-    if path.metadata().is_ok_and(|file| file.len() > 0) {
-        return Ok(());
+    if !path.metadata().is_ok_and(|file| file.len() > 0) {
+        // A full or read-only disk mustn't stop a `destroy`.
+        let _ = fs::write(path, "*\n");
     }
-    fs::write(path, "*\n")
 }
 
 /// Returns the directory that contains a file, or `.` for a bare name.

@@ -35,6 +35,20 @@ fn each_deletion_tells_what_is_lost_before_it_asks() {
 }
 
 #[test]
+fn an_unannounced_deletion_or_an_incomplete_log_fails_the_command() {
+    let mut world = World::new();
+    world.succeed(&["apply", "staging"]);
+    for (variable, command, message) in [
+        ("EXAMPLE_UNREADABLE_LOG", "logs", "failed to read `1`: gone"),
+        ("EXAMPLE_SURPRISE_DELETIONS", "apply", "than its preview showed"),
+    ] {
+        world.set(variable, "1");
+        let failed = world.run(&[command, "staging"]);
+        assert!(failed.code == Some(1) && failed.text().contains(message), "{failed:?}");
+    }
+}
+
+#[test]
 fn only_yes_on_a_terminal_deletes() {
     let world = World::live_cloud();
     for answer in [Some("\n"), None, Some("y\n")] {

@@ -83,6 +83,7 @@ fn misplaced_tags_and_hidden_look_alikes_are_errors() {
         ("db, settings: {password: '${DB_PASSWORD}'}", 1, "this secret looks like a reference"),
         ("db, settings: {admin: {api_key: $KEY}}", 1, "this secret looks like a reference"),
         ("db, settings: {dsn: 'pg://app:${WORD}@db'}", 1, "this secret looks like a reference"),
+        ("db, settings: {dsn: 'pg://app:$WORD@db'}", 1, "this secret looks like a reference"),
         ("!env NAME", 2, "only allowed as values"),
         ("db, settings: {!env NAME: 1}", 2, "only allowed as values"),
         ("db, settings: {password: !secret x}", 2, "the only tags are"),

@@ -216,9 +216,9 @@ impl Block {
         let secrets = find_secrets(&self.node, schema);
         let is_mistake = |node: &&Node| {
             let Yaml::Text(text) = &node.value else { return false };
-            looks_like_reference(text)
-                && !self.is_reference(node.at)
-                && (has_reference_as_password(text) || secrets.iter().any(|it| it.at == node.at))
+            let is_secret = secrets.iter().any(|it| it.at == node.at);
+            !self.is_reference(node.at)
+                && (has_reference_as_password(text) || is_secret && looks_like_reference(text))
         };
         let mistakes = scalars(&self.node).into_iter().filter(is_mistake);
         mistakes.map(|node| Problem::error(node.at, UNEXPANDED_SECRET)).collect()

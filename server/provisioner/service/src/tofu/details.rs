@@ -1,6 +1,7 @@
 //! What a reviewer sees of a plan besides its description.
 
 use counterpart_provisioner_starter::{Details, Failure, Target};
+use counterpart_secret_names::{has_reference_as_password, is_secret_name, looks_like_reference};
 use counterpart_tofu::{
     Plan, SecretSettings, Variables, Workspace, check_unambiguous, local_states,
 };
@@ -68,9 +69,22 @@ impl Module {
             if let Some((_, message)) = variable.inexact_strings(value).pop() {
                 return Err(Failure::new(message));
             }
+            // The control plane checks a user's settings, but never sees the operator's.
+            let text = value.as_str().filter(|_| self.declaration.fixes(&variable.name));
+            let is_hidden = variable.sensitive || is_secret_name(&variable.name);
+            if text.is_some_and(|text| {
+                has_reference_as_password(text) || is_hidden && looks_like_reference(text)
+            }) {
+                return Err(Failure::new(format!(
+                    "the provisioner's value for `{0}` looks like a reference, but would be used \
+                     literally; remove it from `variables`, and set `TF_VAR_{0}`",
+                    variable.name
+                )));
+            }
             if !self.secrets.has_address(&value.to_string()) {
                 continue;
             }
+            // A control plane from 0.2.0 only warns about this.
             if variable.sensitive {
                 return Err(Failure::new(format!(
                     "`{}` would receive a secret's URL, not its value; to pass the value, use \

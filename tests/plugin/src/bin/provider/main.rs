@@ -8,6 +8,8 @@
 //! | `EXAMPLE_CHECKPOINT=apply` | `apply` checkpoints its revision plus 100 after one step, and plus 200 after a cancellation |
 //! | `EXAMPLE_PANIC=apply` | `apply` panics |
 //! | `EXAMPLE_NOISE=apply` | `apply` starts an endless log |
+//! | `EXAMPLE_SURPRISE_DELETIONS=1` | `apply` reports this number of deletions, unlike `preview` |
+//! | `EXAMPLE_UNREADABLE_LOG=web` | `logs` reports that it failed to read this source |
 //! | `EXAMPLE_PADDING=5000000` | new states are larger by this number of bytes |
 //! | `EXAMPLE_TIER=experimental` | its runtime is described as experimental |
 //! | `EXAMPLE_FORMAT=2` | it declares that it reads and writes only this format of states |

@@ -176,7 +176,10 @@ impl Provider for Example {
         request: types::StackRequest,
         events: events::ApplyEventSender,
     ) -> Result<types::StackResult, operations::ApplyError> {
-        Ok(changed(run!(call, request, events, Create, ApplyError), true))
+        let mut result = changed(run!(call, request, events, Create, ApplyError), true);
+        let deleted = variable("EXAMPLE_SURPRISE_DELETIONS").parse().unwrap_or_default();
+        result.counts.get_or_insert_default().delete = deleted;
+        Ok(result)
     }
 
     async fn destroy(
@@ -275,7 +278,10 @@ impl Provider for Example {
             };
             events.entry(entry).await?;
         }
-        Ok(types::LogsDone { returned, failures: Vec::new(), truncated: true })
+        let source = std::env::var("EXAMPLE_UNREADABLE_LOG");
+        let failure =
+            source.map(|source| types::SourceFailure { source, reason: "gone".to_owned() });
+        Ok(types::LogsDone { returned, failures: Vec::from_iter(failure), truncated: true })
     }
 
     /// Writes the command and its input to both outputs. The length of the command is the exit

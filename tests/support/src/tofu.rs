@@ -49,7 +49,7 @@ esac
 /// Returns true if a program has `lifecycle { destroy = false }`, and needs no simulation.
 pub fn has_retention(program: &Path) -> bool {
     let version = std::process::Command::new(program).arg("version").output();
-    !version.expect("OpenTofu runs").stdout.starts_with(b"OpenTofu v1.11.")
+    version.is_ok_and(|version| !version.stdout.starts_with(b"OpenTofu v1.11."))
 }
 
 /// The sources that modules name. conda-forge installs every provider as one of

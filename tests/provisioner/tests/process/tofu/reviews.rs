@@ -142,7 +142,7 @@ fn an_input_that_would_not_arrive_as_meant_is_an_error() {
 #[test]
 fn an_operators_unexpanded_secret_is_an_error() {
     let Some(mut scene) = Scene::with_note() else { return };
-    let fixed = serde_json::Map::from_iter([("key".to_owned(), json!("${KEY}"))]);
+    let fixed = Map::from_iter([("key".to_owned(), json!("${KEY}"))]);
     scene.configure("module".as_ref(), "name_variable = 'name'", &fixed);
     scene.declare(&[resource("one", &json!({ "note": "a" }))]);
     scene.expect(&["apply", "--yes"], 1, "set `TF_VAR_key`");

@@ -20,9 +20,9 @@ pub mod formats;
 pub mod forwarding;
 #[doc(hidden)]
 pub mod guards;
-#[doc(hidden)]
-pub mod json_escapes;
 pub mod json_numbers;
+#[doc(hidden)]
+pub mod json_text;
 #[doc(hidden)]
 pub mod media_type;
 #[doc(hidden)]

@@ -153,6 +153,7 @@ mod timeout;
 mod unread_body;
 pub mod validation;
 mod version_check;
+mod wire;
 
 /// Only for generated code.
 #[doc(hidden)]

@@ -1,8 +1,9 @@
 //! Adds up the memory for the records of an encoded message.
 
-use prost::encoding::{DecodeContext, WireType, decode_key, decode_varint, skip_field};
+use prost::encoding::{DecodeContext, WireType, decode_key, skip_field};
 
 use super::layout::{Content, Field, Layouts};
+use crate::wire;
 
 /// prost refuses messages from a depth of 100.
 const MAX_DEPTH: usize = 128;
@@ -116,8 +117,7 @@ impl Counter<'_> {
 }
 
 fn take_delimited<'b>(bytes: &mut &'b [u8]) -> Result<&'b [u8], Refusal> {
-    let length = decode_varint(bytes).ok().and_then(|length| usize::try_from(length).ok());
-    length.and_then(|length| bytes.split_off(..length)).ok_or(Refusal::Malformed)
+    wire::take_delimited(bytes).ok_or(Refusal::Malformed)
 }
 
 fn skip(bytes: &mut &[u8], number: u32, wire_type: WireType) -> Result<(), Refusal> {

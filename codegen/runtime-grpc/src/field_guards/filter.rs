@@ -1,8 +1,6 @@
 //! Copies an encoded message without some of its fields.
 
-use prost::encoding::{WireType, encode_key, encode_varint, encoded_len_varint};
-
-use super::records::Record;
+use crate::wire::{Content, OpenRecord, Record, Records};
 
 /// The value of an `Any` can be nested to any depth. prost refuses messages from a depth of 100.
 const MAX_DEPTH: usize = 128;
@@ -73,8 +71,8 @@ impl Pass<'_> {
 
         let is_any = matches!(fields.0, [(.., Action::Unpack)]);
         let packed = if is_any { packed_type(encoded)? } else { "" };
-        let mut rest = encoded;
-        while let Some(record) = Record::take(&mut rest) {
+        for record in Records(encoded) {
+            let record = record.ok()?;
             self.path.push(record.number);
             match fields.action(record.number).filter(|_| !self.kept.contains(&&*self.path)) {
                 None => self.out.extend_from_slice(record.bytes),
@@ -85,31 +83,23 @@ impl Pass<'_> {
             }
             self.path.pop();
         }
-        rest.is_empty().then_some(())
+        Some(())
     }
 
     fn nested(&mut self, name: &str, record: &Record<'_>) -> Option<()> {
-        encode_key(record.number, record.wire_type, &mut self.out);
-        let start = self.out.len();
-        self.message(name, record.content)?;
-
-        match record.wire_type {
-            WireType::StartGroup => encode_key(record.number, WireType::EndGroup, &mut self.out),
-            WireType::LengthDelimited => {
-                let length = (self.out.len() - start) as u64;
-                encode_varint(length, &mut self.out);
-                self.out.get_mut(start..)?.rotate_right(encoded_len_varint(length));
-            }
-            _ => return None,
-        }
+        let is_group = matches!(record.content, Content::Group(_));
+        let open = if is_group { OpenRecord::group } else { OpenRecord::delimited };
+        let open = open(record.number, &mut self.out);
+        self.message(name, record.content.message().ok()?)?;
+        open.close(&mut self.out);
         Some(())
     }
 }
 
 /// Returns the full name in the URL of an encoded `Any`.
-fn packed_type(mut any: &[u8]) -> Option<&str> {
-    let records = std::iter::from_fn(|| Record::take(&mut any));
-    let url = records.filter(|record| record.number == 1).last().map_or(&[][..], |url| url.content);
+fn packed_type(any: &[u8]) -> Option<&str> {
+    let url = Records::trusted(any).filter(|record| record.number == 1).last();
+    let url = url.map_or(Ok(&[][..]), |url| url.content.message()).ok()?;
     str::from_utf8(url).ok()?.rsplit('/').next()
 }
 

@@ -6,16 +6,14 @@
 //! `Any`, and error details.
 
 mod filter;
-mod records;
 
 use prost::Message as _;
-use prost::encoding::decode_varint;
 use prost_types::field_descriptor_proto::Type;
 use tonic::Status;
 
 pub use self::filter::{Action, Filter};
-use self::records::Record;
 use crate::validation::prelude::{Checker, Field};
+use crate::wire::{Content, Record, Records, take_varint};
 
 /// A contract's table of guarded fields.
 #[derive(Debug, Clone, Copy)]
@@ -121,14 +119,16 @@ impl FieldGuards {
 impl MethodGuards {
     /// Refuses an encoded request with an unknown enum number, which prost's accessors would turn
     /// into the default value, or omit from a list.
-    pub(crate) fn check_enums(&self, mut encoded: &[u8]) -> Result<(), Status> {
+    pub(crate) fn check_enums(&self, encoded: &[u8]) -> Result<(), Status> {
         let mut checker = Checker::default();
-        while let Some(Record { number, mut content, .. }) = Record::take(&mut encoded) {
+        for Record { number, content, .. } in Records::trusted(encoded) {
             let field = self.enums.iter().find(|(own, ..)| own.cast_unsigned() == number);
             let Some(&(number, name, defined)) = field else { continue };
 
             // A packed list has several numbers.
-            while let Ok(bits) = decode_varint(&mut content) {
+            let single = if let Content::Varint(bits) = content { Some(bits) } else { None };
+            let mut packed = content.message().unwrap_or_default();
+            for bits in single.into_iter().chain(std::iter::from_fn(|| take_varint(&mut packed))) {
                 #[expect(clippy::cast_possible_truncation, reason = "prost does the same")]
                 let value = bits as i32;
                 let field = Field::new(number, name, Type::Enum);

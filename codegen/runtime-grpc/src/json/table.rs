@@ -6,13 +6,17 @@ use std::cmp::Ordering;
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
-use prost_reflect::{DescriptorPool, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
+use prost_reflect::{DescriptorPool, FieldDescriptor, Kind, MessageDescriptor, Value};
 
+use super::{Names, camel_case};
 use crate::field_guards::FieldGuards;
+
+/// It's greater than any field's number.
+const FIRST_EXTENSION_RANK: u32 = 1 << 29;
 
 /// The table of each message in a pool, sorted by name length and name, and built on first use.
 #[derive(Debug)]
-pub(crate) struct Tables {
+pub struct Tables {
     entries: Vec<Entry>,
     /// Only a server's tables know which fields are `INPUT_ONLY` or `OUTPUT_ONLY`.
     pub(crate) guards: FieldGuards,
@@ -28,35 +32,47 @@ struct Entry {
 
 /// The fields of one message.
 #[derive(Debug)]
-pub(super) struct Table {
+pub(crate) struct Table {
     pub(super) descriptor: MessageDescriptor,
     pub(super) form: Form,
-    /// The declared fields, sorted by number.
+    /// The declared fields and the extensions, sorted by rank and then by number.
     pub(super) fields: Vec<Field>,
-    /// The extensions, sorted by number.
-    pub(super) extensions: Vec<Field>,
     /// The index in `fields` for each JSON name and proto name.
-    names: HashMap<Vec<u8>, usize>,
+    names: HashMap<String, (usize, Names)>,
 }
 
 /// A declared field or an extension.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a field")]
 pub(super) struct Field {
     pub(super) number: u32,
-    pub(super) json_name: String,
-    pub(super) name: String,
+    /// Orders the fields as prost writes them. It's the field's number, except that all members of
+    /// a `oneof` share their lowest one, and that extensions come last.
+    pub(super) rank: u32,
+    /// One for each of the [`Names`].
+    pub(super) labels: [Label; 2],
     pub(super) kind: Kind,
     pub(super) shape: Shape,
+    /// The numbers and names of an enum's values.
+    pub(super) values: Vec<(i32, String)>,
+    pub(super) default: Value,
     pub(super) is_group: bool,
+    pub(super) is_extension: bool,
     /// The field has no property while it's unset, even with `Unset::Write`.
     pub(super) is_omitted_if_unset: bool,
-    pub(super) oneof: Option<OneofDescriptor>,
-    /// The numbers of the other fields in `oneof`.
-    pub(super) alternatives: Vec<u32>,
-    /// A bit that the field shares with its alternatives, and sometimes with other `oneof`s.
-    pub(super) oneof_bit: u64,
+    /// The kind is one of the two that have `null` as a value.
+    pub(super) has_null: bool,
     /// The index of the field's message in [`Tables`], unless it's a scalar.
     message: Option<usize>,
+}
+
+/// The start of a property: its name in quotes, and a colon.
+#[derive(Debug)]
+pub(super) struct Label {
+    pub(super) name: String,
+    pub(super) text: Vec<u8>,
+    /// The text with padding, unless it's too long. A copy of a fixed size needs no call.
+    short: Option<[u8; 32]>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,27 +95,23 @@ pub(super) enum Form {
     /// An object with a property for each field.
     Fields,
     Any,
-    /// The value of its only field.
-    Wrapper,
+    /// The value of its only field, as for a wrapper, a `Struct` or a `ListValue`.
+    OnlyField,
     /// Any JSON value.
     Value,
-    /// Any JSON object.
-    Struct,
-    /// Any JSON array.
-    List,
     Timestamp,
     Duration,
     FieldMask,
 }
 
-/// Builds a [`Field`] outside any `oneof`. The descriptors of fields and extensions have the same
-/// methods, but no common trait.
+/// Builds the [`Field`] for an extension, or the basis of a declared one. Their descriptors have the
+/// same methods, but no common trait.
 macro_rules! new_field {
     ($field:ident, $tables:ident) => {
         Field {
             number: $field.number(),
-            json_name: $field.json_name().to_owned(),
-            name: $field.name().to_owned(),
+            rank: FIRST_EXTENSION_RANK + $field.number(),
+            labels: [$field.json_name(); 2].map(Label::new),
             kind: $field.kind(),
             shape: match $field {
                 _ if $field.is_map() => Shape::Map,
@@ -108,18 +120,20 @@ macro_rules! new_field {
                 _ if $field.supports_presence() => Shape::Optional,
                 _ => Shape::Implicit,
             },
+            values: enum_values(&$field.kind()),
+            default: Value::default_value(&$field.kind()),
             is_group: $field.is_group(),
-            is_omitted_if_unset: false,
-            oneof: None,
-            alternatives: Vec::new(),
-            oneof_bit: 0,
+            is_extension: true,
+            is_omitted_if_unset: true,
+            has_null: has_null(&$field.kind()),
             message: $field.kind().as_message().and_then(|inner| $tables.index(inner.full_name())),
         }
     };
 }
 
 impl Tables {
-    pub(crate) fn new(pool: &DescriptorPool) -> Self {
+    /// Indexes the messages of a pool.
+    pub fn new(pool: &DescriptorPool) -> Self {
         let entry = |message: MessageDescriptor| Entry {
             name_length: message.full_name().len(),
             message,
@@ -130,7 +144,7 @@ impl Tables {
         Self { entries, guards: FieldGuards::NONE }
     }
 
-    pub(super) fn message(&self, message: &MessageDescriptor) -> &Table {
+    pub(crate) fn message(&self, message: &MessageDescriptor) -> &Table {
         self.named(message.full_name()).expect("the message is from the same pool")
     }
 
@@ -181,17 +195,20 @@ impl Entry {
 
 impl Table {
     fn new(message: &MessageDescriptor, tables: &Tables) -> Self {
-        let fields: Vec<_> = message.fields().map(|field| declared_field(&field, tables)).collect();
-        let mut extensions: Vec<_> =
-            message.extensions().map(|field| new_field!(field, tables)).collect();
-        extensions.sort_by_key(|field| field.number);
+        let declared = message.fields().map(|field| declared_field(&field, tables));
+        let extensions = message.extensions().map(|field| new_field!(field, tables));
+        let mut fields: Vec<_> = declared.chain(extensions).collect();
+        fields.sort_unstable_by_key(|field| (field.rank, field.number));
 
         // One field's JSON name takes precedence over another's proto name.
-        let proto_names = fields.iter().map(|field| field.name.clone().into_bytes()).zip(0..);
-        let json_names = fields.iter().map(|field| field.json_name.clone().into_bytes()).zip(0..);
-        let names = proto_names.chain(json_names).collect();
+        let mut names = HashMap::new();
+        for (index, field) in fields.iter().enumerate() {
+            let [json, proto] = &field.labels;
+            names.insert(json.name.clone(), (index, Names::Json));
+            names.entry(proto.name.clone()).or_insert((index, Names::Proto));
+        }
 
-        Self { descriptor: message.clone(), form: Form::of(message), fields, extensions, names }
+        Self { descriptor: message.clone(), form: Form::of(message), fields, names }
     }
 
     #[inline]
@@ -199,21 +216,33 @@ impl Table {
         self.fields.iter().find(|field| field.number == number)
     }
 
-    /// Finds a declared field by its JSON name or its proto name.
-    ///
-    /// Most writers follow the order of the fields and omit a few, so this tries the fields from
-    /// the index `expected` on before it hashes the name. It then moves `expected` past the result.
+    /// Returns the fields from the one with this JSON name or proto name on.
+    pub(super) fn named(&self, name: &str) -> Option<(&[Field], Names)> {
+        let (index, spelling) = *self.names.get(name)?;
+        Some((self.fields.get(index..)?, spelling))
+    }
+}
+
+impl Label {
+    fn new(name: &str) -> Self {
+        let text = format!("{}:", serde_json::Value::from(name)).into_bytes();
+        let padded = std::array::from_fn(|index| text.get(index).copied().unwrap_or(0));
+        let short = Some(padded).filter(|padded| padded.len() >= text.len());
+        Self { name: name.to_owned(), text, short }
+    }
+
     #[inline(always)]
-    pub(super) fn named(&self, name: &[u8], expected: &mut usize) -> Option<&Field> {
-        const LOOKAHEAD: usize = 8;
-        let later = self.fields.get(*expected..)?;
-        let mut next = later.get(..LOOKAHEAD).unwrap_or(later).iter();
-        let index = match next.position(|field| field.json_name.as_bytes() == name) {
-            Some(omitted) => *expected + omitted,
-            None => *self.names.get(name)?,
-        };
-        *expected = index + 1;
-        self.fields.get(index)
+    pub(super) fn push(&self, out: &mut Vec<u8>) {
+        let Some(short) = &self.short else { return out.extend_from_slice(&self.text) };
+        let end = out.len() + self.text.len();
+        out.extend_from_slice(short);
+        out.truncate(end);
+    }
+}
+
+impl Shape {
+    pub(super) fn is_single(self) -> bool {
+        matches!(self, Self::Implicit | Self::Optional)
     }
 }
 
@@ -222,48 +251,50 @@ impl Form {
         match message.full_name().strip_prefix("google.protobuf.") {
             Some("Any") => Self::Any,
             Some("Value") => Self::Value,
-            Some("Struct") => Self::Struct,
-            Some("ListValue") => Self::List,
             Some("Timestamp") => Self::Timestamp,
             Some("Duration") => Self::Duration,
             Some("FieldMask") => Self::FieldMask,
             Some(
                 "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value"
-                | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value",
-            ) => Self::Wrapper,
+                | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value" | "Struct"
+                | "ListValue",
+            ) => Self::OnlyField,
             _ => Self::Fields,
         }
     }
 }
 
 /// Returns true if a message reserves a field name, in its proto spelling or in camel case.
-pub(crate) fn is_reserved_name(message: &MessageDescriptor, name: &[u8]) -> bool {
-    message.reserved_names().any(|reserved| {
-        reserved.as_bytes() == name || default_json_name(reserved).eq(name.iter().copied())
-    })
-}
-
-/// The JSON name of a field without `json_name`: `page_size` becomes `pageSize`.
-fn default_json_name(name: &str) -> impl Iterator<Item = u8> {
-    let mut previous = 0;
-    name.bytes().filter_map(move |letter| {
-        match (std::mem::replace(&mut previous, letter), letter) {
-            (_, b'_') => None,
-            (b'_', _) => Some(letter.to_ascii_uppercase()),
-            _ => Some(letter),
-        }
-    })
+pub(crate) fn is_reserved_name(message: &MessageDescriptor, name: &str) -> bool {
+    let is_meant = |reserved: &str| camel_case(reserved.as_bytes()).eq(name.bytes());
+    message.reserved_names().any(|reserved| reserved == name || is_meant(reserved))
 }
 
 fn declared_field(field: &FieldDescriptor, tables: &Tables) -> Field {
     let oneof = field.containing_oneof();
-    let others = oneof.iter().flat_map(OneofDescriptor::fields).filter(|other| other != field);
-    let alternatives = others.map(|other| other.number()).collect();
-    let index = field.field_descriptor_proto().oneof_index;
-    let oneof_bit = index.map_or(0, |index| 1_u64.rotate_left(index.cast_unsigned()));
+    let lowest = oneof.as_ref().and_then(|oneof| oneof.fields().map(|one| one.number()).min());
     // A caller that sends a fetched resource back would erase the field with its default.
     let holder = field.parent_message().full_name();
-    let is_omitted_if_unset =
-        oneof.is_some() || tables.guards.input_only.clears(holder, field.number());
-    Field { is_omitted_if_unset, oneof, alternatives, oneof_bit, ..new_field!(field, tables) }
+    let is_input_only = tables.guards.input_only.clears(holder, field.number());
+    Field {
+        rank: lowest.unwrap_or(field.number()),
+        labels: [field.json_name(), field.name()].map(Label::new),
+        default: Value::default_value_for_field(field),
+        is_extension: false,
+        is_omitted_if_unset: oneof.is_some() || is_input_only,
+        ..new_field!(field, tables)
+    }
+}
+
+fn enum_values(kind: &Kind) -> Vec<(i32, String)> {
+    let values = kind.as_enum().into_iter().flat_map(|named| &named.enum_descriptor_proto().value);
+    values.map(|value| (value.number(), value.name().to_owned())).collect()
+}
+
+fn has_null(kind: &Kind) -> bool {
+    match kind {
+        Kind::Message(message) => message.full_name() == "google.protobuf.Value",
+        Kind::Enum(enumeration) => enumeration.full_name() == "google.protobuf.NullValue",
+        _ => false,
+    }
 }

@@ -1,34 +1,52 @@
 //! Tests of ProtoJSON, on descriptors that are built here.
 
+use std::sync::LazyLock;
+
 use prost::Message as _;
-use prost_reflect::{DescriptorPool, DynamicMessage};
+use prost_reflect::DescriptorPool;
 use prost_types::field_descriptor_proto::{Label, Type};
 use prost_types::{
-    Any, DescriptorProto, Duration, FieldDescriptorProto, FieldMask, FileDescriptorProto, Timestamp,
+    Any, DescriptorProto, Duration, FieldDescriptorProto, FieldMask, FileDescriptorProto,
+    OneofDescriptorProto, Timestamp,
 };
-use tonic_types::pb::Status;
 
-use super::{Descriptors, EncodedJson, MessageJson, Tables, Unknown, Unset, pool, read_message};
+use super::{Descriptors, Tables, Unknown, Unset, pool};
 
-/// The built-in types, and `message Row { repeated google.protobuf.Value cells = 1; }`.
+/// The built-in types, and:
+///
+/// ```proto
+/// message Row { repeated google.protobuf.Value cells = 1; }
+/// message Mixed { oneof choice { int32 a = 1; int32 c = 3; } optional int32 b = 2; }
+/// ```
 fn types() -> DescriptorPool {
+    let field = |name: &str, number, oneof_index| FieldDescriptorProto {
+        name: Some(name.to_owned()),
+        number: Some(number),
+        r#type: Some(Type::Int32.into()),
+        oneof_index,
+        ..FieldDescriptorProto::default()
+    };
     let cells = FieldDescriptorProto {
-        name: Some("cells".to_owned()),
-        number: Some(1),
         label: Some(Label::Repeated.into()),
         r#type: Some(Type::Message.into()),
         type_name: Some(".google.protobuf.Value".to_owned()),
-        ..FieldDescriptorProto::default()
+        ..field("cells", 1, None)
     };
     let row = DescriptorProto {
         name: Some("Row".to_owned()),
         field: vec![cells],
         ..DescriptorProto::default()
     };
+    let mixed = DescriptorProto {
+        name: Some("Mixed".to_owned()),
+        field: vec![field("a", 1, Some(0)), field("c", 3, Some(0)), field("b", 2, None)],
+        oneof_decl: vec![OneofDescriptorProto { name: Some("choice".to_owned()), options: None }],
+        ..DescriptorProto::default()
+    };
     let file = FileDescriptorProto {
         name: Some("status.proto".to_owned()),
         dependency: vec!["google/protobuf/struct.proto".to_owned()],
-        message_type: vec![row],
+        message_type: vec![row, mixed],
         ..FileDescriptorProto::default()
     };
     let mut types = pool(&[]).unwrap();
@@ -36,15 +54,12 @@ fn types() -> DescriptorPool {
     types
 }
 
+static TABLES: LazyLock<Tables> = LazyLock::new(|| Tables::new(&types()));
+
 /// Reads JSON and writes it again. Returns the text or the error.
 fn rewritten(name: &str, json: &str, unknown: Unknown, unset: Unset) -> String {
-    let descriptor = types().get_message_by_name(name).unwrap();
-    match read_message(&descriptor, &serde_json::from_str(json).unwrap(), unknown) {
-        Ok(message) => {
-            let decoded =
-                DynamicMessage::decode(descriptor, message.encode_to_vec().as_slice()).unwrap();
-            serde_json::to_string(&MessageJson::new(&decoded, unset)).unwrap()
-        }
+    match TABLES.read(name, json.as_bytes(), unknown) {
+        Ok(encoded) => TABLES.write(name, &encoded, unset).unwrap(),
         Err(error) => error.to_string(),
     }
 }
@@ -61,7 +76,7 @@ fn json_is_read_and_written_as_specified() {
         ("google.protobuf.Int64Value", r#""1.50e18""#, r#""1500000000000000000""#),
         ("google.protobuf.Int64Value", r#""9007199254740993.0""#, r#""9007199254740993""#),
         ("google.protobuf.Int64Value", r#""9007199254740992.5""#, "expected a 64-bit integer"),
-        ("google.protobuf.Int64Value", "9007199254740993.0", "expected a 64-bit integer"),
+        ("google.protobuf.Int64Value", "9007199254740993.0", r#""9007199254740993""#),
         ("google.protobuf.Int64Value", "1.5e18", r#""1500000000000000000""#),
         ("google.protobuf.Int64Value", "-9223372036854775809", "expected a 64-bit integer"),
         ("google.protobuf.UInt64Value", "18446744073709551615", r#""18446744073709551615""#),
@@ -101,7 +116,17 @@ fn json_is_read_and_written_as_specified() {
             r#"{"":[3,-3,0,-0.0,1.5,10000000000000000000,1e+30],"a":{"b":1000}}"#,
         ),
         ("google.protobuf.Value", "3", "3"),
-        ("google.protobuf.Struct", "[1]", "invalid type: sequence, expected a map"),
+        ("google.protobuf.Struct", "[1]", "expected an object"),
+        ("Mixed", r#"{"b":2,"a":null,"c":3}"#, r#"{"c":3,"b":2}"#),
+        ("Mixed", r#"{"a":1,"b":2,"c":3}"#, "c: another field of `choice` is set already"),
+        ("Mixed", r#" { "\u0061" : 1 } "#, r#"{"a":1}"#),
+        ("google.protobuf.Timestamp", r#""2016-12-31T23:59:60Z""#, r#""2016-12-31T23:59:59Z""#),
+        ("google.protobuf.FieldMask", r#""a_b""#, "invalid field mask"),
+        (
+            "google.protobuf.Any",
+            r#"{"value":{"code":1,"@type":"/google.rpc.Status"},"@type":"/google.protobuf.Any"}"#,
+            r#"{"@type":"/google.protobuf.Any","value":{"@type":"/google.rpc.Status","code":1}}"#,
+        ),
         (
             "google.protobuf.SourceCodeInfo",
             r#"{"location":[{"span":[],"path":[-1,300],"leadingComments":""}]}"#,
@@ -131,15 +156,97 @@ fn a_packed_message_has_the_bytes_that_prost_writes() {
 }
 
 #[test]
-fn the_last_repeated_property_and_the_first_error_by_name_count() {
-    let read = |json| {
-        let mut deserializer = serde_json::Deserializer::from_str(json);
-        Descriptors::new(&[]).deserialize::<Status, _>("google.rpc.Status", &mut deserializer)
+fn the_first_error_in_the_text_is_reported() {
+    for (json, expected) in [
+        (r#"{"message":1,"code":true}"#, "message: expected a string"),
+        ("{\n \"code\" 1}", "expected `:` at line 2 column 9"),
+        (r#"{"code":1,}"#, "expected a property name at line 1 column 11"),
+        (r#"{,"code":1}"#, "expected a property name at line 1 column 2"),
+        (r#"{"code":01}"#, "expected a value at line 1 column 9"),
+        (r#"{"code":1]"#, "expected `,` or a closing bracket at line 1 column 10"),
+        (r#"{"other":[1,]}"#, "expected a value at line 1 column 13"),
+        (r#"{"other":"\ud800"}"#, "unpaired surrogate at line 1 column 11"),
+        (r#"{"message":"a"#, "unterminated string at line 1 column 14"),
+        ("{}\0", "trailing characters at line 1 column 3"),
+        (&format!(r#"{{"other":{}"#, "[".repeat(200)), "nested too deeply at line 1 column 137"),
+    ] {
+        assert_eq!(rewritten("google.rpc.Status", json, Unknown::Ignore, Unset::Omit), expected);
+    }
+}
+
+#[test]
+fn the_last_of_repeated_properties_counts_unless_losses_are_rejected() {
+    let cases = [
+        (
+            "google.rpc.Status",
+            r#"{"code":1,"message":"a","code":2}"#,
+            r#"{"code":2,"message":"a"}"#,
+            "code",
+        ),
+        ("google.rpc.Status", r#"{"code":0,"code":null}"#, "{}", "code"),
+        ("Row", r#"{"cells":[1],"cells":[2]}"#, r#"{"cells":[2]}"#, "cells"),
+        (
+            "Row",
+            r#"{"cells":[{"a":1,"b":2,"\u0061":3}]}"#,
+            r#"{"cells":[{"a":3,"b":2}]}"#,
+            "cells.0.a",
+        ),
+        (
+            "google.protobuf.Any",
+            r#"{"@type":"/Row","@type":"/Mixed"}"#,
+            r#"{"@type":"/Mixed"}"#,
+            "@type",
+        ),
+    ];
+    for (name, json, expected, path) in cases {
+        assert_eq!(rewritten(name, json, Unknown::Reject, Unset::Omit), expected);
+        let refusal = rewritten(name, json, Unknown::RejectLosses, Unset::Omit);
+        assert_eq!(refusal, format!("{path}: it is given more than once"));
+    }
+}
+
+#[test]
+fn through_serde_a_large_integer_is_refused_if_it_may_have_been_rounded() {
+    fn read<M: prost::Message + Default>(name: &str, number: f64) -> Option<M> {
+        Descriptors::new(&[]).deserialize(name, serde_json::Value::from(number)).ok()
+    }
+    let [long, short] = [-9_007_199_254_740_992.0, 1.5e18];
+    assert_eq!(read::<i64>("google.protobuf.Int64Value", long), None);
+    assert_eq!(read("google.protobuf.Int64Value", short), Some(1_500_000_000_000_000_000_i64));
+    assert_eq!(read("google.protobuf.DoubleValue", long), Some(long));
+}
+
+#[test]
+fn the_deepest_values_fit_into_a_threads_stack() {
+    let any = |levels: usize, innermost: &str| {
+        let outer = r#"{"@type":"/google.protobuf.Any","value":"#.repeat(levels);
+        format!("{outer}{innermost}{}", "}".repeat(levels))
     };
-    assert_eq!(read(r#"{"code":"x","code":1,"code":2}"#).unwrap().code, 2);
-    assert_eq!(read(r#"{"code":1,"code":null}"#).unwrap().code, 0);
-    let error = read(r#"{"message":1,"code":true}"#).unwrap_err();
-    assert_eq!(error.to_string(), "code: expected a 32-bit integer");
+    let list = |levels: usize| {
+        let value = "[".repeat(levels) + &"]".repeat(levels);
+        format!(r#"{{"@type":"/google.protobuf.ListValue","value":{value}}}"#)
+    };
+    let name = "google.protobuf.Any";
+    let json = any(76, &list(51));
+    assert_eq!(rewritten(name, &json, Unknown::Reject, Unset::Omit), json);
+    let refusal = rewritten(name, &list(52), Unknown::Reject, Unset::Omit);
+    assert_eq!(refusal, "the message is nested too deeply");
+    assert!(TABLES.read(name, any(127, "{}").as_bytes(), Unknown::Reject).is_ok());
+}
+
+#[test]
+fn serde_and_text_agree() {
+    let json = serde_json::json!({
+        "a\"\n\u{1}é": [null, true, -1, 0.1, 1e30, "😀\\", [], {}, [[1]]],
+        "b": { "c": 10_000_000_000_000_000_000_u64 },
+    });
+    let name = "google.protobuf.Struct";
+    let text = json.to_string();
+    assert_eq!(rewritten(name, &text, Unknown::Reject, Unset::Omit), text);
+
+    let descriptors = Descriptors::new(&[]);
+    let message: prost_types::Struct = descriptors.deserialize(name, &json).unwrap();
+    assert_eq!(descriptors.serialize(name, &message, serde_json::value::Serializer).unwrap(), json);
 }
 
 #[test]
@@ -158,7 +265,7 @@ fn a_long_mask_is_read_and_written_whole() {
 
 #[test]
 fn records_are_merged_as_a_decoder_merges_them() {
-    let cases: [(&str, &[u8], Option<&str>); 12] = [
+    let cases: [(&str, &[u8], Option<&str>); 13] = [
         ("Int32Value", b"\x08\x01\x08\x02", Some("2")),
         // The string replaces the first list, and the others are joined.
         ("Value", b"\x32\x02\x0a\x00\x1a\x00\x32\x02\x0a\x00\x32\x02\x0a\x00", Some("[null,null]")),
@@ -181,6 +288,8 @@ fn records_are_merged_as_a_decoder_merges_them() {
             b"\x0a\x07\x0a\x01b\x12\x02\x20\x00\x0a\x07\x12\x02\x20\x01\x0a\x01a",
             Some(r#"{"a":true,"b":false}"#),
         ),
+        // The first entry only seems to have the key of the second.
+        ("Struct", b"\x0a\x06\x0a\x01a\x0a\x01b\x0a\x03\x0a\x01a", Some(r#"{"a":null,"b":null}"#)),
         ("Value", b"\x1a\x00\x20\x01", Some("true")),
         ("Int64Value", b"\x08\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01", Some(r#""-1""#)),
         ("Int64Value", b"\x08\xff\xff\xff\xff\xff\xff\xff\xff\xff\x02", None),
@@ -189,18 +298,13 @@ fn records_are_merged_as_a_decoder_merges_them() {
         ("StringValue", b"\x0a\x02a", None),
     ];
     for (name, bytes, expected) in cases {
-        let descriptor = types().get_message_by_name(&format!("google.protobuf.{name}")).unwrap();
-        let tables = Tables::new(descriptor.parent_pool());
-        let json =
-            serde_json::to_string(&EncodedJson::new(&tables, &descriptor, bytes, Unset::Omit));
+        let json = TABLES.write(&format!("google.protobuf.{name}"), bytes, Unset::Omit);
         assert_eq!(json.ok().as_deref(), expected, "{name} {bytes:?}");
     }
 }
 
 #[test]
 fn unordered_fields_are_written_in_order_without_unknown_ones() {
-    let descriptor = types().get_message_by_name("google.rpc.ResourceInfo").unwrap();
-    let tables = Tables::new(descriptor.parent_pool());
     // The numbers are 4, 9, 2 and 4; then 2, 9 and 4; then 2, 4 and 9.
     let encodings: [&[u8]; 3] = [
         b"\x22\x01a\x48\x01\x12\x01b\x22\x01c",
@@ -208,9 +312,7 @@ fn unordered_fields_are_written_in_order_without_unknown_ones() {
         b"\x12\x01b\x22\x01c\x48\x01",
     ];
     for bytes in encodings {
-        let write = |unset| {
-            serde_json::to_string(&EncodedJson::new(&tables, &descriptor, bytes, unset)).unwrap()
-        };
+        let write = |unset| TABLES.write("google.rpc.ResourceInfo", bytes, unset).unwrap();
         assert_eq!(write(Unset::Omit), r#"{"resourceName":"b","description":"c"}"#);
         assert_eq!(
             write(Unset::Write),
@@ -236,11 +338,11 @@ fn values_without_json_are_errors() {
     }
     assert_eq!(
         error("google.protobuf.Timestamp", &Timestamp { seconds: 1, nanos: -1 }),
-        "`nanos` is out of range"
+        "`seconds` or `nanos` is out of range"
     );
     assert_eq!(
         error("google.protobuf.Duration", &Duration { seconds: 1, nanos: -1 }),
-        "`nanos` is out of range"
+        "`seconds` or `nanos` is out of range"
     );
     let pack = |inner: Any, _| Any {
         type_url: "/google.protobuf.Any".to_owned(),

@@ -1,15 +1,12 @@
-//! Converts ordinary timestamps and durations without a dynamic message.
-//!
-//! The functions return `None` for anything else, which is left to prost-reflect.
+//! The text of timestamps and durations.
 
 use std::ops::{Range, RangeInclusive};
 
 use counterpart_core::formats::date_time::{date_from_days, parse_date_time};
-use prost::Message as _;
-use prost_types::{Duration, Timestamp};
+use prost_types::Duration;
 
 /// The valid values of a timestamp's `nanos`.
-pub(super) const NANOS: Range<i32> = 0..1_000_000_000;
+const NANOS: Range<i32> = 0..1_000_000_000;
 /// The valid values of a timestamp's `seconds`, which cover the years 1 to 9999.
 const SECONDS: RangeInclusive<i64> = -62_135_596_800..=253_402_300_799;
 /// The limit for a duration's `seconds`, about 10,000 years.
@@ -27,11 +24,10 @@ pub(super) fn parse_timestamp(text: &str) -> Option<(i64, i32)> {
     else {
         return None;
     };
-    // ProtoJSON has no lowercase letters, and prost reads a leap second as the one before it.
-    let is_uppercase = separator == b'T' && last != b'z';
-    let is_leap_second = tens_of_seconds == b'6';
-    let is_ordinary = is_uppercase && !is_leap_second && SECONDS.contains(&seconds);
-    is_ordinary.then_some((seconds, nanos.cast_signed()))
+    // prost reads a leap second as the one before it, and ProtoJSON has no lowercase letters.
+    let seconds = seconds - i64::from(tens_of_seconds == b'6');
+    let is_valid = separator == b'T' && last != b'z' && SECONDS.contains(&seconds);
+    is_valid.then_some((seconds, nanos.cast_signed()))
 }
 
 /// Parses a duration such as `-1.5s` into `seconds` and `nanos`.
@@ -40,9 +36,8 @@ pub(super) fn parse_duration(text: &str) -> Option<(i64, i32)> {
     Some((seconds, nanos))
 }
 
-/// Prints an encoded timestamp as `Display` does, but without its slow padding of each number.
-pub(super) fn format_timestamp<'b>(encoded: &[u8], text: &'b mut Buffer) -> Option<&'b str> {
-    let Timestamp { seconds, nanos } = Timestamp::decode(encoded).ok()?;
+/// Prints a timestamp as `Display` does, but without its slow padding of each number.
+pub(super) fn format_timestamp(seconds: i64, nanos: i32, text: &mut Buffer) -> Option<&[u8]> {
     if !SECONDS.contains(&seconds) || !NANOS.contains(&nanos) {
         return None;
     }
@@ -59,9 +54,11 @@ pub(super) fn format_timestamp<'b>(encoded: &[u8], text: &'b mut Buffer) -> Opti
     finish(text, 0, nanos, b'Z')
 }
 
-/// Prints an encoded duration as `Display` does.
-pub(super) fn format_duration<'b>(encoded: &[u8], text: &'b mut Buffer) -> Option<&'b str> {
-    let Duration { seconds, nanos } = Duration::decode(encoded).ok().filter(is_valid_duration)?;
+/// Prints a duration as `Display` does.
+pub(super) fn format_duration(seconds: i64, nanos: i32, text: &mut Buffer) -> Option<&[u8]> {
+    if !is_valid_duration(&Duration { seconds, nanos }) {
+        return None;
+    }
     let first_digit = POINT - 1 - seconds.unsigned_abs().checked_ilog10().unwrap_or(0) as usize;
 
     *text = *b"-------------------.000000000s";
@@ -71,7 +68,7 @@ pub(super) fn format_duration<'b>(encoded: &[u8], text: &'b mut Buffer) -> Optio
 }
 
 /// Adds a fraction of 0, 3, 6 or 9 digits and a letter, and returns the text from `start` on.
-fn finish(text: &mut Buffer, start: usize, nanos: i32, letter: u8) -> Option<&str> {
+fn finish(text: &mut Buffer, start: usize, nanos: i32, letter: u8) -> Option<&[u8]> {
     let end = match nanos {
         0 => POINT,
         _ if nanos % 1_000_000 == 0 => POINT + 4,
@@ -82,7 +79,7 @@ fn finish(text: &mut Buffer, start: usize, nanos: i32, letter: u8) -> Option<&st
         fill_digits(&mut text[POINT + 1..POINT + 10], nanos.into());
     }
     text[end] = letter;
-    str::from_utf8(&text[start..=end]).ok()
+    text.get(start..=end)
 }
 
 fn fill_digits(digits: &mut [u8], value: i64) {
@@ -101,6 +98,8 @@ fn is_valid_duration(duration: &Duration) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use prost_types::Timestamp;
+
     use super::*;
 
     const FRACTIONS: [i32; 4] = [0, 500_000_000, 120_000, 999_999_999];
@@ -113,7 +112,7 @@ mod tests {
         for (seconds, nanos) in all.zip(FRACTIONS.into_iter().cycle()) {
             let time = Timestamp { seconds, nanos };
             let text = time.to_string();
-            assert_eq!(format_timestamp(&time.encode_to_vec(), &mut [0; 30]), Some(&*text));
+            assert_eq!(format_timestamp(seconds, nanos, &mut [0; 30]), Some(text.as_bytes()));
             assert_eq!(parse_timestamp(&text), Some((seconds, nanos)));
         }
     }
@@ -124,8 +123,9 @@ mod tests {
             for (nanos, sign) in FRACTIONS.into_iter().flat_map(|nanos| [(nanos, 1), (nanos, -1)]) {
                 let duration = Duration { seconds: seconds * i64::from(sign), nanos: nanos * sign };
                 let text = duration.to_string();
-                assert_eq!(format_duration(&duration.encode_to_vec(), &mut [0; 30]), Some(&*text));
-                assert_eq!(parse_duration(&text), Some((duration.seconds, duration.nanos)));
+                let Duration { seconds, nanos } = duration;
+                assert_eq!(format_duration(seconds, nanos, &mut [0; 30]), Some(text.as_bytes()));
+                assert_eq!(parse_duration(&text), Some((seconds, nanos)));
             }
         }
     }

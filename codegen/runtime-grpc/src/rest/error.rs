@@ -16,7 +16,7 @@ use tonic::{Code, Status};
 
 use super::connect::ConnectCall;
 use super::routes::Route;
-use crate::json::{EncodedJson, Spelling, Unset};
+use crate::json::write::{Style, Writer};
 
 pub(super) fn json_media_type() -> HeaderValue {
     HeaderValue::from_static("application/json")
@@ -74,9 +74,9 @@ pub(super) fn head(status: &Status) -> Response<()> {
     response
 }
 
-pub(super) fn to_json(status: &Status, route: &Route, spelling: Spelling) -> Json {
+pub(super) fn to_json(status: &Status, route: &Route, style: Style) -> Json {
     let details = details(status);
-    status_json(status, details.iter().map(|detail| detail_json(detail, route, spelling)).collect())
+    status_json(status, details.iter().map(|detail| detail_json(detail, route, style)).collect())
 }
 
 /// The details of a status. Those that are no `google.rpc.Status` have no form in JSON.
@@ -103,13 +103,12 @@ fn status_json(status: &Status, details: Vec<Json>) -> Json {
 
 /// A detail of a type that the protos do not have stays encoded, so that the error itself still
 /// arrives.
-fn detail_json(detail: &Any, route: &Route, spelling: Spelling) -> Json {
+fn detail_json(detail: &Any, route: &Route, style: Style) -> Json {
     let pool = route.method.parent_pool();
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
-        let encoded = detail.encode_to_vec();
-        let json =
-            EncodedJson::new(&route.tables, &any, &encoded, Unset::Write).with_spelling(spelling);
-        serde_json::to_value(json).ok()
+        let writer = Writer::new(&route.tables, style, Vec::new());
+        let text = writer.write(route.tables.message(&any), None, &detail.encode_to_vec()).ok()?;
+        serde_json::from_str(&text).ok()
     });
     readable.unwrap_or_else(
         || json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }),

@@ -1,6 +1,6 @@
 //! Refuses the parts of a request that would not reach the handler. A lenient server drops them.
 //!
-//! Those inside a body of JSON are found by its encoder, and those of a mask in `masks`.
+//! Those inside a body of JSON are found by its reader, and those of a mask in `masks`.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +12,8 @@ use super::merge::record_at;
 use super::message::invalid_body;
 use super::parameters::{Parameter, is_in_body, is_in_path, parameters};
 use super::routes::{Route, fields_along};
-use crate::json::Encoder;
-use crate::json::document::{Document, Json};
+use crate::json::Unknown;
+use crate::json::parser::{Parser, Token};
 
 /// Each parameter must have a field of its own, unless it is `ignored` or its field is retired.
 pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Result<(), Status> {
@@ -66,10 +66,9 @@ fn check_value(
     if !matches!(message.full_name(), "google.protobuf.Struct" | "google.protobuf.Value") {
         return Ok(());
     }
-    let document = serde_json::from_str::<Document>(&parameter.value()?);
-    let document = document.map_err(|error| parameter.refusal(error))?;
-    let checked = Encoder::lossless(&route.tables, 0).encode_message(&message, &document.root());
-    checked.map_err(|error| parameter.refusal(error))
+    let text = parameter.value()?;
+    let checked = route.tables.read(message.full_name(), text.as_bytes(), Unknown::RejectLosses);
+    checked.map(drop).map_err(|error| parameter.refusal(error))
 }
 
 /// The body may repeat a variable of the path, but not contradict it. Both are encoded.
@@ -90,13 +89,14 @@ pub(super) fn check_unused_body(body: &[u8]) -> Result<(), Status> {
     if body.trim_ascii().is_empty() {
         return Ok(());
     }
-    let document = serde_json::from_slice::<Document>(body).map_err(|_| invalid_body(REASON))?;
-    match document.root() {
-        Json::Null => Ok(()),
-        Json::Object(object) => match object.properties().next() {
-            None => Ok(()),
-            Some((name, _)) => Err(invalid_body(format_args!("{name}: {REASON}"))),
+    let mut json = Parser::new(body).map_err(|_| invalid_body(REASON))?;
+    let is_empty = match json.token() {
+        Ok(Token::Null) => true,
+        Ok(Token::Object) => match json.next_name() {
+            Ok(Some(name)) => return Err(invalid_body(format_args!("{name}: {REASON}"))),
+            end => end.is_ok(),
         },
-        _ => Err(invalid_body(REASON)),
-    }
+        _ => false,
+    };
+    if is_empty && json.remaining() == 0 { Ok(()) } else { Err(invalid_body(REASON)) }
 }

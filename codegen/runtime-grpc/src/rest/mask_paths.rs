@@ -15,7 +15,7 @@ use std::borrow::Cow;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 
 use super::routes::find_field;
-use crate::json::is_reserved_name;
+use crate::json::{is_reserved_name, snake_case};
 use crate::validation::update_mask::{QUOTE, WILDCARD, split};
 
 /// What the next segment of a path can name.
@@ -82,7 +82,7 @@ impl Scope {
     fn reserves(&self, name: &str) -> bool {
         match self {
             Self::Fields(message) | Self::Items(Kind::Message(message)) => {
-                is_reserved_name(message, name.as_bytes())
+                is_reserved_name(message, name)
             }
             _ => false,
         }
@@ -148,15 +148,6 @@ pub(super) fn quoted(key: &str) -> Cow<'_, str> {
         return Cow::Borrowed(key);
     }
     Cow::Owned(format!("`{}`", key.replace(QUOTE, "``")))
-}
-
-pub(super) fn snake_case(name: &str) -> String {
-    let mut converted = String::with_capacity(name.len());
-    for letter in name.chars() {
-        converted.extend(letter.is_ascii_uppercase().then_some('_'));
-        converted.push(letter.to_ascii_lowercase());
-    }
-    converted
 }
 
 fn is_well_formed(segment: &str) -> bool {

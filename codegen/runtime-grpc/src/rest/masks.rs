@@ -10,8 +10,9 @@ use prost_reflect::{FieldDescriptor, MessageDescriptor, MethodDescriptor};
 
 use super::mask_paths::{self, Scope};
 use super::routes::{Part, holds, single_message};
-use crate::json::OwnSyntax;
-use crate::json::wire::{Content, OpenRecord};
+use crate::json::read::OwnSyntax;
+use crate::json::snake_case;
+use crate::wire::{Content, OpenRecord};
 
 /// The number of the field `paths` in a `FieldMask`.
 pub(super) const PATHS: u32 = 1;
@@ -192,7 +193,7 @@ impl OwnSyntax for MaskCheck {
         // ProtoJSON would keep the paths of retired fields.
         let mask = self.0.find(field)?;
         mask_paths::paths(text).find(|path| mask.is_retired(path))?;
-        let paths = self.0.kept_paths(mask, text).map(mask_paths::snake_case);
+        let paths = self.0.kept_paths(mask, text).map(snake_case);
         Some(append_mask(field, paths.map(Ok), out))
     }
 }

@@ -2,7 +2,7 @@
 
 use prost_reflect::{FieldDescriptor, OneofDescriptor};
 
-use crate::json::wire::{OpenRecord, Records};
+use crate::wire::{OpenRecord, Records};
 
 /// Appends the records of both. `bound` has the fields that lead to each variable of the path.
 ///

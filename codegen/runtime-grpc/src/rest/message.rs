@@ -16,8 +16,8 @@ use super::request::too_large;
 use super::routes::{Matched, Part};
 use super::settings::Settings;
 use super::{frames, losses, parameters, update_mask};
-use crate::json::document::{Document, Json};
-use crate::json::{Encoder, MAX_DEPTH};
+use crate::json::parser::Parser;
+use crate::json::{MAX_DEPTH, ReadError};
 
 pub(super) struct Source<'a> {
     pub(super) matched: &'a Matched,
@@ -48,21 +48,34 @@ impl Source<'_> {
             }
             Some(part) if route.method.is_client_streaming() => {
                 let parameters_size = self.parameters_size();
-                for (index, document) in Document::parse_each(&body).enumerate() {
+                let mut json = Parser::new(&body)?;
+                let mut index = 0_usize;
+                while json.remaining() > 0 {
                     // Each message reads the parameters again, including those that add nothing to
                     // its size.
                     if index.saturating_mul(parameters_size) > self.limit {
                         return Err(too_large(self.limit));
                     }
-                    self.append_json(part, &document.map_err(invalid_body)?, &mut frames)?;
+                    let start = json;
+                    self.append(&self.read_json(part, &mut json)?, Some(start), &mut frames)?;
+                    index += 1;
                 }
             }
             Some(part) if !body.trim_ascii().is_empty() => {
-                let document = Document::parse(&body).map_err(invalid_body)?;
-                drop(body);
-                self.append_json(part, &document, &mut frames)?;
+                let start = Parser::new(&body)?;
+                let mut json = start;
+                let encoded = self.read_json(part, &mut json)?;
+                json.finish()?;
+                // There are no parameters to merge, which saves 1,000 instructions.
+                if matches!(part, Part::Whole)
+                    && route.path_fields.is_empty()
+                    && encoded.len() <= self.limit
+                {
+                    return frames::encode(0, &encoded).map(Vec::from);
+                }
+                self.append(&encoded, Some(start), &mut frames)?;
             }
-            _ => self.append(&self.encoder(), None, &mut frames)?,
+            _ => self.append(&[], None, &mut frames)?,
         }
         Ok(frames)
     }
@@ -79,11 +92,7 @@ impl Source<'_> {
         Some(MaskReader { masks: Arc::clone(masks), is_strict: self.settings.is_strict })
     }
 
-    fn encoder(&self) -> Encoder<'_> {
-        self.settings.encoder(&self.matched.route, self.limit)
-    }
-
-    fn read_raw(&self, part: &Part, body: Vec<u8>) -> Encoder<'_> {
+    fn read_raw(&self, part: &Part, body: Vec<u8>) -> Vec<u8> {
         let mut message = DynamicMessage::new(self.matched.route.method.input());
         let content = match part {
             Part::Whole => Some(&mut message),
@@ -93,62 +102,52 @@ impl Source<'_> {
             content.set_field_by_name("content_type", Value::String(self.content_type.to_owned()));
             content.set_field_by_name("data", Value::Bytes(body.into()));
         }
-
-        let mut encoder = self.encoder();
-        encoder.bytes = message.encode_to_vec();
-        encoder
+        message.encode_to_vec()
     }
 
-    fn append_json(
-        &self,
-        part: &Part,
-        document: &Document,
-        frames: &mut Vec<u8>,
-    ) -> Result<(), Status> {
-        let json = document.root();
-        let mut body = self.encoder();
-        if let Some(reader) = self.mask_reader() {
-            body.own_syntax = Some(Box::new(reader));
+    /// Takes the next value, and returns the encoded fields that it sets.
+    fn read_json(&self, part: &Part, json: &mut Parser<'_>) -> Result<Vec<u8>, Status> {
+        let route = &self.matched.route;
+        let mut reader = self.settings.reader(route, self.limit);
+        if let Some(masks) = self.mask_reader() {
+            reader.own_syntax = Some(Box::new(masks));
         }
-        let read = match part {
-            Part::Whole => body.encode_message(&self.matched.route.method.input(), &json),
-            Part::Field(field) => body.encode_field(field, &json),
-        };
-        read.map_err(invalid_body)?;
-        self.append(&body, Some(&json), frames)
+        Ok(match part {
+            Part::Whole => {
+                reader.read_message(route.tables.message(&route.method.input()), json)?
+            }
+            Part::Field(field) => reader.read_field(field, json)?,
+        })
     }
 
     /// Appends a message with the fields of the body and of the parameters. The path replaces
     /// values of the body, so that a check of the URL also holds for the message.
     fn append(
         &self,
-        body: &Encoder<'_>,
-        json: Option<&Json<'_>>,
+        body: &[u8],
+        json: Option<Parser<'_>>,
         frames: &mut Vec<u8>,
     ) -> Result<(), Status> {
         let route = &self.matched.route;
         let mut message = DynamicMessage::new(route.method.input());
         let query = parameters::Query { text: self.query, masks: self.mask_reader() };
-        parameters::apply_query(route, &query, &body.bytes, &mut message)?;
-        parameters::apply_path(self.matched, &body.bytes, &mut message)?;
+        parameters::apply_query(route, &query, body, &mut message)?;
+        parameters::apply_path(self.matched, body, &mut message)?;
         let derived_mask = self.derive_mask(json, &mut message)?;
 
         if message.fields().any(|(_, value)| is_deeper_than(value, MAX_DEPTH)) {
             return Err(nested_too_deeply());
         }
-        check_limits(body, self.limit)?;
 
         let parameters = message.encode_to_vec();
         if self.settings.is_strict && json.is_some() {
-            losses::check_path(route, &body.bytes, &parameters)?;
+            losses::check_path(route, body, &parameters)?;
         }
 
         let bound: Vec<_> = route.path_fields.iter().map(Vec::as_slice).collect();
-        frames.reserve(
-            frames::HEADER_SIZE + body.bytes.len() + parameters.len() + derived_mask.len(),
-        );
+        frames.reserve(frames::HEADER_SIZE + body.len() + parameters.len() + derived_mask.len());
         frames::append(frames, |out| {
-            merge(&body.bytes, &parameters, &bound, out);
+            merge(body, &parameters, &bound, out);
             out.extend_from_slice(&derived_mask);
         })?;
         // The parameters are repeated in each message, so the result can be much larger than the
@@ -163,7 +162,7 @@ impl Source<'_> {
     /// or if the caller has sent one among the `parameters`.
     fn derive_mask(
         &self,
-        json: Option<&Json<'_>>,
+        json: Option<Parser<'_>>,
         parameters: &mut DynamicMessage,
     ) -> Result<Vec<u8>, Status> {
         let route = &self.matched.route;
@@ -183,16 +182,14 @@ impl Source<'_> {
     }
 }
 
-/// Refuses an encoded body that is nested too deeply, or that the encoder cut off at `limit`.
-pub(super) fn check_limits(body: &Encoder<'_>, limit: usize) -> Result<(), Status> {
-    // The service would report more levels as an internal error.
-    if body.deepest > MAX_DEPTH {
-        return Err(nested_too_deeply());
+impl From<Box<ReadError>> for Status {
+    fn from(error: Box<ReadError>) -> Self {
+        match *error {
+            ReadError::TooDeep => nested_too_deeply(),
+            ReadError::TooLarge(limit) => too_large(limit),
+            error => invalid_body(error),
+        }
     }
-    if body.is_cut {
-        return Err(too_large(limit));
-    }
-    Ok(())
 }
 
 fn is_deeper_than(value: &Value, levels: usize) -> bool {

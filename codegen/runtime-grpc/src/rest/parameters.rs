@@ -12,14 +12,12 @@ use prost_reflect::{
 use serde_json::Value as Json;
 use tonic::Status;
 
-use super::mask_paths::snake_case;
 use super::masks::{MaskReader, PATHS};
 use super::merge::occupied_oneof;
 use super::message::{invalid, nested_too_deeply};
 use super::routes::{Matched, Part, Route, fields_along, single_message};
-use crate::json::{MAX_DEPTH, Tables, Unknown, read_field_with};
-
-const REPEATED: &str = "it is given more than once";
+use crate::json::read::{REPEATED, read_field};
+use crate::json::{MAX_DEPTH, Tables, snake_case};
 
 /// The place of a text in a URL.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -212,7 +210,7 @@ fn parse(field: &FieldDescriptor, input: &Input<'_>) -> Result<Option<Value>, St
         (kind, ..) if field.is_list() => Json::Array(vec![to_json(&kind, text)?]),
         (kind, ..) => to_json(&kind, text)?,
     };
-    read_field_with(input.tables, field, &json, Unknown::Reject).map_err(|error| error.to_string())
+    read_field(input.tables, field, &json.to_string()).map_err(|error| error.to_string())
 }
 
 /// Most values have the text that they have as a string in ProtoJSON.

@@ -25,7 +25,8 @@ use super::error::{self, internal, json_media_type};
 use super::frames::{Messages, Received};
 use super::routes::{Part, Route};
 use super::settings::Settings;
-use crate::json::{EncodedJson, Unset};
+use crate::json::first_capacity;
+use crate::json::write::Writer;
 use crate::proxies::disable_buffering;
 
 /// How long the head of a stream waits for an error that would decide its HTTP status.
@@ -258,20 +259,18 @@ fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
     }
     let (before, after) =
         if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
-    let mut bytes = Vec::with_capacity(512);
-    bytes.extend_from_slice(before.as_bytes());
-    let spelling = reply.settings.spelling();
-    let json = EncodedJson::new(&route.tables, &descriptor, &encoded, Unset::Write)
-        .with_spelling(spelling);
+    let mut out = Vec::with_capacity(first_capacity(2 * encoded.len()));
+    out.extend_from_slice(before.as_bytes());
+    let writer = Writer::new(&route.tables, reply.settings.style(), out);
     let field = match &route.response_body {
         Part::Whole => None,
         Part::Field(field) => Some(field.number()),
     };
-    json.append(field, &mut bytes).map_err(internal)?;
-    bytes.extend_from_slice(after.as_bytes());
+    let text =
+        writer.write(route.tables.message(&descriptor), field, &encoded).map_err(internal)?;
     let media_type =
         if route.method.is_server_streaming() { lines_media_type() } else { json_media_type() };
-    Ok(Content { media_type, bytes: bytes.into() })
+    Ok(Content { media_type, bytes: (text + after).into() })
 }
 
 fn raw_content(body: &DynamicMessage) -> Option<Content> {
@@ -289,7 +288,7 @@ fn error_bytes(reply: &Reply, status: &Status) -> Bytes {
     let json = if reply.is_connect {
         connect::error_json(status)
     } else {
-        error::to_json(status, route, reply.settings.spelling())
+        error::to_json(status, route, reply.settings.style())
     };
     if route.method.is_server_streaming() {
         format!("{}\n", json!({ "error": json })).into()

@@ -5,7 +5,9 @@ use std::time::Duration;
 use counterpart_core::guards::cross_site::TrustedOrigins;
 
 use super::routes::Route;
-use crate::json::{Encoder, Names, Spelling, Unknown};
+use crate::json::read::Reader;
+use crate::json::write::Style;
+use crate::json::{Names, Unknown, Unset};
 use crate::receiving::DEFAULT_BODY_TIMEOUT;
 
 #[derive(Debug, Clone)]
@@ -22,19 +24,16 @@ pub(super) struct Settings {
 }
 
 impl Settings {
-    /// Returns an encoder for a JSON request whose encoding may take `limit` bytes.
-    pub(super) fn encoder<'r>(&self, route: &'r Route, limit: usize) -> Encoder<'r> {
-        if self.is_strict {
-            Encoder::lossless(&route.tables, limit)
-        } else {
-            Encoder::new(&route.tables, Unknown::Ignore, limit)
-        }
+    /// Returns a reader for a JSON request whose encoding may take `limit` bytes.
+    pub(super) fn reader<'r>(&self, route: &'r Route, limit: usize) -> Reader<'r> {
+        let unknown = if self.is_strict { Unknown::RejectLosses } else { Unknown::Ignore };
+        Reader::new(&route.tables, unknown, limit)
     }
 
-    /// How responses spell the names of fields and the paths of masks. A handler receives the keys
-    /// of maps in a mask and may return them, so such paths must be writable.
-    pub(super) fn spelling(&self) -> Spelling {
-        Spelling { names: self.names, writes_any_path: true }
+    /// The style of REST responses. A handler receives the keys of maps in a mask and may return
+    /// them, so such paths must be writable.
+    pub(super) fn style(&self) -> Style {
+        Style { unset: Unset::Write, names: self.names, writes_any_path: true }
     }
 }
 

@@ -166,21 +166,7 @@ pub(crate) fn more(count: usize) -> String {
 }
 
 /// Text that is not valid JSON. The position follows.
-pub(crate) mod json {
-    pub(crate) const TOO_LONG: &str = "longer than 2 GiB";
-    pub(crate) const BYTE_ORDER_MARK: &str = "unexpected byte order mark";
-    pub(crate) const UTF_8: &str = "invalid UTF-8";
-    pub(crate) const VALUE: &str = "expected a value";
-    pub(crate) const PROPERTY_NAME: &str = "expected a property name";
-    pub(crate) const COLON: &str = "expected `:`";
-    pub(crate) const COMMA: &str = "expected `,` or a closing bracket";
-    pub(crate) const TRAILING: &str = "trailing characters";
-    pub(crate) const TOO_DEEP: &str = "nested too deeply";
-    pub(crate) const UNTERMINATED: &str = "unterminated string";
-    pub(crate) const CONTROL_CHARACTER: &str = "control character in a string";
-    pub(crate) const ESCAPE: &str = "invalid escape";
-    pub(crate) const SURROGATE: &str = "unpaired surrogate";
-}
+pub(crate) use counterpart_core::json_text::syntax as json;
 
 /// Parameters, forms and multipart bodies whose text cannot be converted to a value.
 #[cfg(any(feature = "client", feature = "server"))]

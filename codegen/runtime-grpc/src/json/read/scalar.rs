@@ -5,168 +5,160 @@ use std::str::FromStr;
 use base64::Engine as _;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use counterpart_core::formats::decimal::Decimal;
-use prost_reflect::{EnumDescriptor, Kind, MapKey};
-use serde_json::Number;
+use counterpart_core::json_text::scan::{number_len, same_bytes};
+use prost_reflect::{EnumDescriptor, Kind};
 
-use super::{ReadError, Unknown};
-use crate::json::document::{IMPRECISE, Json, checked_text};
-use crate::json::wire::Content;
+use crate::json::parser::Token;
+use crate::json::table::Field;
+use crate::wire::Content;
 
-/// Returns `None` for the name of an enum value that is ignored. Bytes are decoded into `buffer`.
-#[inline]
-pub(super) fn read_scalar<'d>(
-    kind: &Kind,
-    json: &Json<'d>,
-    unknown: Unknown,
-    buffer: &'d mut Vec<u8>,
-) -> Result<Option<Content<'d>>, ReadError> {
-    let (value, expected) = match kind {
-        Kind::Message(_) => (None, "a message"),
-        Kind::Enum(enumeration) => match enum_number(enumeration, json) {
-            None if json.as_str().is_some() && unknown == Unknown::Ignore => return Ok(None),
-            number => (number.map(|number| Content::signed(number, kind)), "a value of the enum"),
+/// The error says what was expected. Bytes are decoded into `buffer`.
+#[inline(always)]
+pub(super) fn read_scalar<'j>(
+    field: &Field,
+    token: &'j Token<'_>,
+    buffer: &'j mut Vec<u8>,
+) -> Result<Content<'j>, &'static str> {
+    let kind = &field.kind;
+    match (kind, token) {
+        (Kind::String, Token::String(text)) => Ok(Content::Delimited(text.as_bytes())),
+        (Kind::String | Kind::Message(_), _) => Err("a string"),
+        (Kind::Bytes, _) => decode_base64(token, buffer).map(Content::Delimited).ok_or("Base64"),
+        (Kind::Bool, Token::Bool(value)) => Ok(Content::Varint((*value).into())),
+        (Kind::Bool, _) => Err("a boolean"),
+        (Kind::Enum(enumeration), _) => {
+            let number = early_value(field, token).or_else(|| enum_number(enumeration, token));
+            number
+                .and_then(|number| encode_integer(number.into(), kind))
+                .ok_or("a value of the enum")
+        }
+        (Kind::Double, _) => {
+            let bits = float(token, f64::is_finite).map(f64::to_bits);
+            bits.map(Content::Fixed64).ok_or("a 64-bit floating-point number")
+        }
+        (Kind::Float, _) => {
+            let bits = float(token, f32::is_finite).map(f32::to_bits);
+            bits.map(Content::Fixed32).ok_or("a 32-bit floating-point number")
+        }
+        _ => match integer(token).and_then(|value| encode_integer(value, kind)) {
+            Some(content) => Ok(content),
+            None => Err(match kind {
+                Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => "a 64-bit integer",
+                Kind::Uint32 | Kind::Fixed32 => "an unsigned 32-bit integer",
+                Kind::Uint64 | Kind::Fixed64 => "an unsigned 64-bit integer",
+                _ => "a 32-bit integer",
+            }),
         },
-        Kind::Double => {
-            let bits = double(json).map(f64::to_bits);
-            (bits.map(Content::Fixed64), "a 64-bit floating-point number")
-        }
-        Kind::Float => {
-            let bits = narrowed(json).or_else(|| float(json, f32::is_finite)).map(f32::to_bits);
-            (bits.map(Content::Fixed32), "a 32-bit floating-point number")
-        }
-        Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
-            (integer::<i32>(json).map(|value| Content::signed(value, kind)), "a 32-bit integer")
-        }
-        Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => {
-            (integer::<i64>(json).map(|value| Content::signed(value, kind)), "a 64-bit integer")
-        }
-        Kind::Uint32 | Kind::Fixed32 => (
-            integer::<u32>(json).map(|value| Content::unsigned(value, kind)),
-            "an unsigned 32-bit integer",
-        ),
-        Kind::Uint64 | Kind::Fixed64 => (
-            integer::<u64>(json).map(|value| Content::unsigned(value, kind)),
-            "an unsigned 64-bit integer",
-        ),
-        Kind::Bool => (boolean(json).map(|value| Content::unsigned(value, kind)), "a boolean"),
-        Kind::String => (string(json).map(Content::Delimited), "a string"),
-        Kind::Bytes => {
-            let bytes = string(json).and_then(|text| decode_base64(text, buffer));
-            (bytes.map(Content::Delimited), "Base64")
-        }
-    };
-    value.map(Some).ok_or_else(|| ReadError::new(format_args!("expected {expected}")))
-}
-
-/// The number for the name or number of a value. Numbers need not be declared.
-pub(crate) fn enum_number(descriptor: &EnumDescriptor, json: &Json<'_>) -> Option<i32> {
-    match json {
-        Json::String(name) => {
-            // Finding the name among the first few saves the 300 instructions for hashing it.
-            let mut first = descriptor.enum_descriptor_proto().value.iter().take(8);
-            match first.find(|value| value.name().as_bytes() == *name) {
-                Some(value) => Some(value.number()),
-                None => Some(descriptor.get_value_by_name(checked_text(name))?.number()),
-            }
-        }
-        Json::Null if descriptor.full_name() == "google.protobuf.NullValue" => Some(0),
-        other => integer(other),
     }
 }
 
-pub(super) fn map_key<'d>(kind: &Kind, name: &'d [u8]) -> Option<Content<'d>> {
-    Some(match MapKey::default_value(kind) {
-        MapKey::Bool(_) => Content::unsigned(checked_text(name).parse::<bool>().ok()?, kind),
-        MapKey::I32(_) => Content::signed(checked_text(name).parse::<i32>().ok()?, kind),
-        MapKey::I64(_) => Content::signed(checked_text(name).parse::<i64>().ok()?, kind),
-        MapKey::U32(_) => Content::unsigned(checked_text(name).parse::<u32>().ok()?, kind),
-        MapKey::U64(_) => Content::unsigned(checked_text(name).parse::<u64>().ok()?, kind),
-        MapKey::String(_) => Content::Delimited(name),
+/// The number for the name or number of a value. Numbers need not be declared.
+pub(crate) fn enum_number(descriptor: &EnumDescriptor, token: &Token<'_>) -> Option<i32> {
+    match token {
+        Token::String(name) => Some(descriptor.get_value_by_name(name)?.number()),
+        Token::Null if descriptor.full_name() == "google.protobuf.NullValue" => Some(0),
+        other => integer(other)?.try_into().ok(),
+    }
+}
+
+/// Finding a name among an enum's first values saves the 300 instructions for hashing it.
+fn early_value(field: &Field, token: &Token<'_>) -> Option<i32> {
+    let Token::String(name) = token else { return None };
+    let mut first = field.values.iter().take(8);
+    first
+        .find(|(_, other)| same_bytes(other.as_bytes(), name.as_bytes()))
+        .map(|(number, _)| *number)
+}
+
+#[inline(always)]
+pub(super) fn map_key<'j>(kind: &Kind, name: &'j str) -> Option<Content<'j>> {
+    match kind {
+        Kind::String => Some(Content::Delimited(name.as_bytes())),
+        Kind::Bool => Some(Content::Varint(name.parse::<bool>().ok()?.into())),
+        Kind::Uint32 | Kind::Fixed32 | Kind::Uint64 | Kind::Fixed64 => {
+            encode_integer(name.parse::<u64>().ok()?.into(), kind)
+        }
+        _ => encode_integer(name.parse::<i64>().ok()?.into(), kind),
+    }
+}
+
+/// Returns `None` if the value is out of range for the kind.
+#[inline(always)]
+fn encode_integer(value: i128, kind: &Kind) -> Option<Content<'static>> {
+    let zigzag = |value: i64| Content::Varint(((value << 1) ^ (value >> 63)).cast_unsigned());
+    let short = || i32::try_from(value).ok();
+    let long = || i64::try_from(value).ok();
+    Some(match kind {
+        Kind::Int64 => Content::Varint(long()?.cast_unsigned()),
+        Kind::Uint32 => Content::Varint(u32::try_from(value).ok()?.into()),
+        Kind::Uint64 => Content::Varint(value.try_into().ok()?),
+        Kind::Sint32 => zigzag(short()?.into()),
+        Kind::Sint64 => zigzag(long()?),
+        Kind::Fixed32 => Content::Fixed32(value.try_into().ok()?),
+        Kind::Fixed64 => Content::Fixed64(value.try_into().ok()?),
+        Kind::Sfixed32 => Content::Fixed32(short()?.cast_unsigned()),
+        Kind::Sfixed64 => Content::Fixed64(long()?.cast_unsigned()),
+        _ => Content::Varint(i64::from(short()?).cast_unsigned()),
     })
 }
 
-fn boolean(json: &Json<'_>) -> Option<bool> {
-    if let Json::Bool(value) = json { Some(*value) } else { None }
-}
-
-fn string<'d>(json: &Json<'d>) -> Option<&'d [u8]> {
-    if let Json::String(bytes) = json { Some(bytes) } else { None }
-}
-
-/// A number, with or without quotes.
-fn number(json: &Json<'_>) -> Option<Number> {
-    match json {
-        Json::Number(number) => Some(number.clone()),
-        Json::Rounded(double) => Number::from_f64(*double),
-        Json::String(digits) => {
-            positive_integer(digits).or_else(|| checked_text(digits).parse().ok())
-        }
+/// The text of a number, with or without quotes.
+#[inline(always)]
+fn number<'j>(token: &'j Token<'_>) -> Option<&'j str> {
+    match token {
+        Token::Number(text) => Some(text),
+        Token::String(text) if number_len(text.as_bytes()) == Some(text.len()) => Some(text),
         _ => None,
     }
 }
 
-/// Parses the usual text of a 64-bit integer, without starting a JSON parser.
-fn positive_integer(digits: &[u8]) -> Option<Number> {
+/// `1e3` and `1.0` are integers too. No digit is ever rounded away.
+#[inline(always)]
+fn integer(token: &Token<'_>) -> Option<i128> {
+    let plain = match token {
+        Token::Number(text) => plain_integer(text.as_bytes()),
+        Token::String(text) => plain_integer(text.as_bytes()),
+        _ => None,
+    };
+    if plain.is_some() { plain } else { Decimal::parse(number(token)?).to_integer() }
+}
+
+/// Parses the usual text of an integer, with a third of the instructions of `str::parse`.
+#[inline(always)]
+fn plain_integer(text: &[u8]) -> Option<i128> {
+    let digits = text.strip_prefix(b"-").unwrap_or(text);
     // A `u64` has room for any 19 digits.
-    if digits.len() > 19 || !matches!(digits, [b'1'..=b'9', ..]) {
+    if digits.len() > 19 || matches!(digits, [] | [b'0', _, ..]) {
         return None;
     }
     let append =
         |sum: u64, digit: &u8| Some(sum * 10 + u64::from(char::from(*digit).to_digit(10)?));
-    digits.iter().try_fold(0, append).map(Number::from)
+    let size = i128::from(digits.iter().try_fold(0, append)?);
+    Some(if digits.len() < text.len() { -size } else { size })
 }
 
-/// `1e3` and `1.0` are integers too.
-fn integer<T: TryFrom<i128>>(json: &Json<'_>) -> Option<T> {
-    let number = number(json)?;
-    let plain = number.as_i64().map(i128::from).or_else(|| number.as_u64().map(i128::from));
-    let exact = plain.or_else(|| match json {
-        Json::String(digits) => Decimal::parse(checked_text(digits)).to_integer(),
-        Json::Number(_) => {
-            // Without the text, a large number is only trusted if it has at most 15 digits.
-            let written = Decimal::parse(&number.to_string());
-            let double = number.as_f64()?;
-            let is_short = || Decimal::parse(&format!("{double:.14e}")) == written;
-            written.to_integer().filter(|_| double.abs() < IMPRECISE || is_short())
+/// Each type parses the digits itself, because a conversion of `f64` to `f32` would round twice.
+fn float<T: FromStr + Copy>(token: &Token<'_>, is_finite: fn(T) -> bool) -> Option<T> {
+    match token {
+        Token::String(name) if matches!(&**name, "NaN" | "Infinity" | "-Infinity") => {
+            name.parse().ok()
         }
-        _ => None,
-    });
-    T::try_from(exact?).ok()
-}
-
-fn double(json: &Json<'_>) -> Option<f64> {
-    if let Json::Number(number) = json { number.as_f64() } else { float(json, f64::is_finite) }
-}
-
-/// Converts a number to `f32`, unless it's halfway between two, where its digits have to decide.
-#[expect(clippy::cast_possible_truncation, reason = "rounding is the purpose")]
-fn narrowed(json: &Json<'_>) -> Option<f32> {
-    const DROPPED_BITS: u64 = (1 << 29) - 1;
-    let Json::Number(number) = json else { return None };
-    let double = number.as_f64().filter(|double| double.to_bits() & DROPPED_BITS != 1 << 28)?;
-    // Subnormal numbers drop more bits.
-    let is_normal = |single: &f32| single.is_finite() && single.abs() > f32::MIN_POSITIVE;
-    Some(double as f32).filter(|single| double == 0.0 || is_normal(single))
-}
-
-/// Parses the digits, because a conversion of `f64` to `f32` would round twice.
-fn float<T: FromStr + Copy>(json: &Json<'_>, is_finite: fn(T) -> bool) -> Option<T> {
-    match json.as_str() {
-        Some(name @ ("NaN" | "Infinity" | "-Infinity")) => name.parse().ok(),
-        _ => number(json)?.to_string().parse().ok().filter(|value| is_finite(*value)),
+        _ => number(token)?.parse().ok().filter(|value| is_finite(*value)),
     }
 }
 
 /// Accepts both alphabets, with or without padding.
-fn decode_base64<'b>(text: &[u8], buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
+fn decode_base64<'b>(token: &Token<'_>, buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
     const LENIENT: GeneralPurposeConfig = GeneralPurposeConfig::new()
         .with_decode_allow_trailing_bits(true)
         .with_decode_padding_mode(DecodePaddingMode::Indifferent);
     const STANDARD: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::STANDARD, LENIENT);
     const URL_SAFE: GeneralPurpose = GeneralPurpose::new(&base64::alphabet::URL_SAFE, LENIENT);
+
+    let Token::String(text) = token else { return None };
     let is_valid = [&STANDARD, &URL_SAFE].iter().any(|alphabet| {
         buffer.clear();
-        alphabet.decode_vec(text, buffer).is_ok()
+        alphabet.decode_vec(text.as_bytes(), buffer).is_ok()
     });
     is_valid.then_some(buffer.as_slice())
 }
@@ -174,53 +166,32 @@ fn decode_base64<'b>(text: &[u8], buffer: &'b mut Vec<u8>) -> Option<&'b [u8]> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::json::document::Document;
 
     #[test]
-    fn integers_in_a_text_are_never_rounded() {
+    fn integers_are_never_rounded() {
         for (number, expected) in [
             ("9007199254740993.0", Some(9_007_199_254_740_993)),
             ("-9.007199254740993e15", Some(-9_007_199_254_740_993)),
             ("1000000000000000001.0", Some(1_000_000_000_000_000_001)),
-            ("-9223372036854775808.0", Some(i64::MIN)),
-            ("-9223372036854775809", None),
-            ("2.0", Some(2)),
+            ("-9223372036854775809", Some(i128::from(i64::MIN) - 1)),
+            ("120e-1", Some(12)),
             ("-0.0", Some(0)),
-            ("9007199254740992.5", None),
+            ("4503599627370496.5", None),
             ("1.00000000000000000001", None),
+            ("100000000000000000001e-20", None),
             ("1e-400", None),
             ("1e300", None),
         ] {
-            let json = format!(r#"[7, "8\" 9.0", {{"1": -0.5, "2": 3.0}}, true, {number}]"#);
-            let document = Document::parse(json.as_bytes()).unwrap();
-            let Json::Array(array) = document.root() else { unreachable!() };
-            let last = array.items().last().unwrap();
-
-            assert_eq!(integer::<i64>(&last), expected, "{number}");
-            assert_eq!(double(&last), number.parse().ok(), "{number}");
+            assert_eq!(integer(&Token::Number(number)), expected, "{number}");
+            assert_eq!(integer(&Token::String(number.into())), expected, "{number}");
         }
     }
 
     #[test]
-    fn each_item_of_a_list_is_judged_by_its_own_digits() {
-        let json = "[1.0,2.0, -3.0,4.000000000000000001,5.0,-0,6.0,7,8.0,9.0e-400,\
-                    9007199254740993.0,1.0]";
-        let document = Document::parse(json.as_bytes()).unwrap();
-        let Json::Array(array) = document.root() else { unreachable!() };
-
-        let integers: Vec<_> = array.items().map(|item| integer(&item).unwrap_or(-1)).collect();
-        assert_eq!(integers, [1, 2, -3, -1, 5, 0, 6, 7, 8, -1, 9_007_199_254_740_993_i64, 1]);
-    }
-
-    #[test]
-    fn floats_are_rounded_once() {
-        // The first two are halfway between two floats as an `f64`, but not as they're written.
-        for number in ["1.0000000596046448", "9007199791611905", "0.1", "1e-45", "3.4028235e38"] {
-            let document = Document::parse(number.as_bytes()).unwrap();
-            let expected = Content::Fixed32(number.parse::<f32>().unwrap().to_bits());
-            let mut buffer = Vec::new();
-            let read = read_scalar(&Kind::Float, &document.root(), Unknown::Reject, &mut buffer);
-            assert!(read == Ok(Some(expected)), "{number}");
+    fn a_quoted_number_has_the_syntax_of_json() {
+        for text in ["", "+1", "01", "1.", ".5", " 1", "1 ", "0x1", "inf", "nan"] {
+            let token = Token::String(text.into());
+            assert_eq!((integer(&token), float(&token, f64::is_finite)), (None, None), "{text}");
         }
     }
 }

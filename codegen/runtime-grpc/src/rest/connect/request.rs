@@ -19,12 +19,10 @@ use tonic::codegen::http::{HeaderName, HeaderValue, Method, Request, Uri, header
 use tonic::{Code, Status};
 
 use super::{Call, Codec, has_envelopes};
-use crate::json::document::Document;
-use crate::json::first_capacity;
 use crate::receiving::{Count, RequestBody, too_slow};
 use crate::rest::frames;
 use crate::rest::masks::{MaskCheck, MaskReader};
-use crate::rest::message::{check_limits, invalid_body};
+use crate::rest::message::invalid_body;
 use crate::rest::parameters::{Parameter, parameters};
 use crate::rest::request::{
     Original, ServiceSettings, cut_off, lazy_body, read_body, rewrite_head, too_large,
@@ -159,18 +157,14 @@ fn to_frame(call: &Call, message: &[u8], limit: usize) -> Result<Bytes, Status> 
     }
 
     let Call { route, settings, .. } = call;
-    let mut encoder = settings.encoder(route, limit);
+    let mut reader = settings.reader(route, limit);
     // Generated clients also convert a mask's map keys to camel case, so REST's syntax, which keeps
     // them, would give the handler other paths than the binary codec does.
     if let Some(masks) = route.masks.as_ref().filter(|_| settings.is_strict) {
-        let reader = MaskReader { masks: Arc::clone(masks), is_strict: true };
-        encoder.own_syntax = Some(Box::new(MaskCheck(reader)));
+        let masks = MaskReader { masks: Arc::clone(masks), is_strict: true };
+        reader.own_syntax = Some(Box::new(MaskCheck(masks)));
     }
-    let document = Document::parse(message).map_err(invalid_body)?;
-    encoder.bytes.reserve(first_capacity(message.len()));
-    encoder.encode_message(&route.method.input(), &document.root()).map_err(invalid_body)?;
-    check_limits(&encoder, limit)?;
-    frames::encode(0, &encoder.bytes)
+    frames::encode(0, &reader.read_text(route.tables.message(&route.method.input()), message)?)
 }
 
 impl Compression {

@@ -14,11 +14,13 @@ use tonic::{Code, Status};
 
 use super::error::{empty_stream, end_of_stream, unary_error};
 use super::{Call, Codec, has_envelopes};
-use crate::json::{EncodedJson, Spelling, Unset, first_capacity};
+use crate::json::write::{Style, Writer};
+use crate::json::{Unset, first_capacity};
 use crate::proxies::disable_buffering;
 use crate::rest::error::{internal, of_layer};
 use crate::rest::frames::{self, Messages, Received};
 use crate::rest::response::{header_fields, remove_transport_fields};
+use crate::rest::routes::Route;
 use crate::shared_port::is_grpc;
 
 pub(super) async fn convert(
@@ -99,13 +101,11 @@ fn encode(call: &Call, message: Bytes) -> Result<Bytes, Status> {
     if call.codec == Codec::Proto {
         return Ok(message);
     }
-    let descriptor = call.route.method.output();
+    let Route { tables, method, .. } = &*call.route;
     // Generated clients can only read the mask paths that ProtoJSON defines.
-    let spelling = Spelling { names: call.settings.names, writes_any_path: false };
-    let json = EncodedJson::new(&call.route.tables, &descriptor, &message, Unset::Omit);
-    let mut text = Vec::with_capacity(first_capacity(2 * message.len()));
-    json.with_spelling(spelling).append(None, &mut text).map_err(internal)?;
-    Ok(text.into())
+    let style = Style { unset: Unset::Omit, names: call.settings.names, writes_any_path: false };
+    let writer = Writer::new(tables, style, Vec::with_capacity(first_capacity(2 * message.len())));
+    Ok(writer.write(tables.message(&method.output()), None, &message).map_err(internal)?.into())
 }
 
 /// Returns a handler's metadata with a prefix, and without the names that gRPC or Connect reserve.

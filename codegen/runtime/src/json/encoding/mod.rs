@@ -2,9 +2,9 @@
 
 mod merge;
 pub(crate) mod selector;
-mod strings;
 
 use crate::json::{Json, Kind, Pin, Tape, UndeclaredProperties, Value};
+use counterpart_core::json_text::strings;
 use std::collections::BTreeMap;
 use std::fmt;
 

@@ -139,7 +139,7 @@ impl Scan {
                 self.nodes.push(Node { at: at as u32, end: end as u32 | FLAG });
                 end + 1
             }
-            Err(SyntaxError { at, message }) => self.fail(at, message),
+            Err((at, message)) => self.fail(at, message),
         }
     }
 }

@@ -1,22 +1,24 @@
 //! Answers the JSON cases of Google's conformance runner with generated types.
 //!
-//! Requests arrive on stdin and responses go to stdout, each after its length.
+//! Requests arrive on stdin and responses go to stdout, each after its length. With
+//! `INTERFACE=serde`, it uses serde's traits, and otherwise the reader and the writer that REST and
+//! Connect servers call.
 
 use std::error::Error;
 use std::io::{Read as _, Write as _};
 use std::sync::LazyLock;
 
-use api::counterpart_grpc::json::prost_reflect::DescriptorPool;
 use api::counterpart_grpc::json::serde::Serialize;
 use api::counterpart_grpc::json::serde::de::DeserializeOwned;
-use api::counterpart_grpc::json::{Unknown, pool, read_message};
+use api::counterpart_grpc::json::{Tables, Unknown, Unset, pool};
 use api::types::conformance::conformance_request::Payload;
 use api::types::conformance::conformance_response::Result as Outcome;
 use api::types::conformance::{ConformanceRequest, ConformanceResponse, TestCategory, WireFormat};
 use api::types::protobuf_test_messages::{editions, proto2, proto3};
 use prost::Message;
 
-static TYPES: LazyLock<DescriptorPool> = LazyLock::new(|| pool(api::FILE_DESCRIPTOR_SET).unwrap());
+static TYPES: LazyLock<Tables> =
+    LazyLock::new(|| Tables::new(&pool(api::FILE_DESCRIPTOR_SET).unwrap()));
 
 fn main() -> std::io::Result<()> {
     let mut input = std::io::stdin().lock();
@@ -50,13 +52,19 @@ where
     M: Message + Default + Serialize + DeserializeOwned,
 {
     let writes_json = request.requested_output_format() == WireFormat::Json;
+    let uses_serde = std::env::var("INTERFACE").is_ok_and(|interface| interface == "serde");
+    let name = &request.message_type;
     let read: Result<M, Box<dyn Error>> = match &request.payload {
+        // `Deserialize` always rejects unknown names.
         Some(Payload::JsonPayload(json))
             if request.test_category() == TestCategory::JsonIgnoreUnknownParsingTest =>
         {
-            read_ignoring_unknown(&request.message_type, json)
+            read_text(name, json, Unknown::Ignore)
         }
-        Some(Payload::JsonPayload(json)) => serde_json::from_str(json).map_err(Into::into),
+        Some(Payload::JsonPayload(json)) if uses_serde => {
+            serde_json::from_str(json).map_err(Into::into)
+        }
+        Some(Payload::JsonPayload(json)) => read_text(name, json, Unknown::Reject),
         Some(Payload::ProtobufPayload(bytes)) if writes_json => {
             M::decode(bytes.as_slice()).map_err(Into::into)
         }
@@ -65,19 +73,23 @@ where
 
     match read {
         Err(error) => Outcome::ParseError(error.to_string()),
-        Ok(message) if writes_json => match serde_json::to_string(&message) {
-            Ok(json) => Outcome::JsonPayload(json),
-            Err(error) => Outcome::SerializeError(error.to_string()),
-        },
+        Ok(message) if writes_json => {
+            let written = if uses_serde {
+                serde_json::to_string(&message).map_err(|error| error.to_string())
+            } else {
+                let text = TYPES.write(name, &message.encode_to_vec(), Unset::Omit);
+                text.map_err(|error| error.to_string())
+            };
+            written.map_or_else(Outcome::SerializeError, Outcome::JsonPayload)
+        }
         Ok(message) => Outcome::ProtobufPayload(message.encode_to_vec()),
     }
 }
 
-/// Reads as a lenient REST server does. `Deserialize` always rejects unknown names.
-fn read_ignoring_unknown<M: Message + Default>(
+fn read_text<M: Message + Default>(
     name: &str,
     json: &str,
+    unknown: Unknown,
 ) -> Result<M, Box<dyn Error>> {
-    let descriptor = TYPES.get_message_by_name(name).unwrap();
-    Ok(read_message(&descriptor, &serde_json::from_str(json)?, Unknown::Ignore)?.transcode_to()?)
+    Ok(M::decode(TYPES.read(name, json.as_bytes(), unknown)?.as_slice())?)
 }

@@ -6,13 +6,12 @@ use std::process::Command;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_build::Build;
-use counterpart_grpc::json::{MessageJson, Unknown, Unset, pool, read_message};
+use counterpart_grpc::json::{Tables, Unknown, Unset, pool};
 use counterpart_interop_tests::library::WellKnown;
 use counterpart_interop_tests::library::types::library::v1::{Book, Fine, Genre};
 use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::random::{sample_or_all, seed};
 use prost::Message as _;
-use prost_reflect::{DescriptorPool, DynamicMessage};
 use prost_types::{Any, Timestamp};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -71,18 +70,17 @@ fn run(command: &mut Command) -> String {
 
 /// Returns two lines for Go to check: its JSON with our encoding of that, and its encoding with our
 /// JSON.
-fn converted(line: &str, types: &DescriptorPool) -> String {
+fn converted(line: &str, types: &Tables) -> String {
     let theirs: Value = serde_json::from_str(line).unwrap();
     let name = &theirs["type"];
     let encoded = &theirs["encoded"];
-    let descriptor = types.get_message_by_name(name.as_str().unwrap()).unwrap();
-    let read = read_message(&descriptor, &theirs["json"], Unknown::Reject);
-    let read = read.unwrap_or_else(|error| panic!("{error} in {line}")).encode_to_vec();
+    let message = name.as_str().unwrap();
+    let read = types.read(message, theirs["json"].to_string().as_bytes(), Unknown::Reject);
+    let read = read.unwrap_or_else(|error| panic!("{error} in {line}"));
     let first = json!({ "type": name, "encoded": STANDARD.encode(read), "json": theirs["json"] });
 
     let bytes = STANDARD.decode(encoded.as_str().unwrap()).unwrap();
-    let decoded = DynamicMessage::decode(descriptor, bytes.as_slice()).unwrap();
-    let written = serde_json::to_string(&MessageJson::new(&decoded, Unset::Omit));
+    let written = types.write(message, &bytes, Unset::Omit);
     let written = written.unwrap_or_else(|error| panic!("{error} in {line}"));
     format!("{first}\n{{\"type\":{name},\"encoded\":{encoded},\"json\":{written}}}\n")
 }
@@ -111,7 +109,7 @@ fn go_and_we_read_each_others_json_for_random_messages_of_public_apis() {
         let rounds = sample_or_all("1", "100");
         let theirs =
             run(Command::new(&program).arg("write").arg(&set).args([seed.as_str(), rounds]));
-        let types = pool(&descriptors).unwrap();
+        let types = Tables::new(&pool(&descriptors).unwrap());
         std::fs::write(
             &lines,
             theirs.lines().map(|line| converted(line, &types)).collect::<String>(),
@@ -143,9 +141,12 @@ fn the_json_cases_of_googles_conformance_suite_pass() {
     let mut runner = Command::new(package.join("conformance_test_runner.cjs"));
     runner.args(["--enforce_recommended", "--maximum_edition", "2023", "--failure_list"]);
     runner.arg(sources.join("failures.txt")).arg(program).current_dir(folder("conformance"));
-    let output = runner.output().unwrap();
+    for interface in ["server", "serde"] {
+        let output = runner.env("INTERFACE", interface).output().unwrap();
 
-    // The count shows that the program doesn't skip what it should answer.
-    let report = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success() && report.contains("PASSED: 2195 successes"), "{report}");
+        // The count shows that the program doesn't skip what it should answer.
+        let report = String::from_utf8_lossy(&output.stderr);
+        let has_passed = output.status.success() && report.contains("PASSED: 2195 successes");
+        assert!(has_passed, "{interface}: {report}");
+    }
 }

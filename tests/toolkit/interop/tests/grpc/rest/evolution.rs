@@ -6,13 +6,12 @@ use std::convert::Infallible;
 use axum::routing::post;
 use bytes::Bytes;
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_grpc::json::{Unknown, pool, read_message};
+use counterpart_grpc::json::{Tables, Unknown, pool};
 use counterpart_proto::{Documents, Model, Purpose, Request, judge};
 use futures::future::LocalBoxFuture;
 use http::{HeaderMap, Response};
 use http_body::Frame;
 use http_body_util::StreamBody;
-use prost::Message as _;
 use serde_json::{Value, json};
 use tonic::body::Body;
 
@@ -102,8 +101,8 @@ impl Version {
     fn serve(&self) -> String {
         let descriptors: &[u8] = self.model().descriptors().to_vec().leak();
         let frame = |name: &str, json: &Value| {
-            let descriptor = pool(descriptors).unwrap().get_message_by_name(name).unwrap();
-            let message = read_message(&descriptor, json, Unknown::Reject).unwrap().encode_to_vec();
+            let tables = Tables::new(&pool(descriptors).unwrap());
+            let message = tables.read(name, json.to_string().as_bytes(), Unknown::Reject).unwrap();
             let length = u32::try_from(message.len()).unwrap().to_be_bytes();
             Bytes::from([&[0][..], &length, &message].concat())
         };

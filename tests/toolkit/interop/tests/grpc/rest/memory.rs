@@ -108,6 +108,7 @@ fn json_that_is_dropped_takes_no_more_than_a_multiple_of_its_text() {
         // These are invalid.
         (DELETE, filled("{…}", length, same(r#""":0"#)), 400),
         (PACK, filled(r#"{"content":{…}}"#, length, same(r#""":0"#)), 400),
+        (PACK, filled(r#"{"content":{"a":[…]}}"#, length, same(r#"{"@type":0}"#)), 400),
         (PACK, filled(r#"{"unknown":[…]}"#, length, same(r#"{"a":0}"#)), 400),
         (CREATE, filled(r#"{"title":[…]}"#, length, same(r#"{"a":0}"#)), 400),
         (CREATE, filled(r#"{"notes":[…]}"#, length, same(r#"{"a":0}"#)), 400),

@@ -6,8 +6,7 @@
 
 #![expect(clippy::inline_always, reason = "a function without calls has no registers to save")]
 
-use crate::json::scan::plain_len;
-use counterpart_core::json_escapes::special_bytes;
+use super::scan::{plain_len, special_bytes};
 
 /// The longest string that [`push_short`] writes.
 const SHORT: usize = 32;
@@ -23,13 +22,13 @@ struct Punctuation {
 
 /// Appends UTF-8 text in quotes, with escapes where JSON requires them.
 #[inline(never)]
-pub(super) fn push_value(out: &mut Vec<u8>, text: &[u8]) {
+pub fn push_value(out: &mut Vec<u8>, text: &[u8]) {
     push(out, text, Punctuation { comma: false, colon: false });
 }
 
 /// Appends the name of a property and its colon, after a comma unless it is the first.
 #[inline(never)]
-pub(super) fn push_name(out: &mut Vec<u8>, name: &str) {
+pub fn push_name(out: &mut Vec<u8>, name: &str) {
     push(out, name.as_bytes(), Punctuation { comma: out.last() != Some(&b'{'), colon: true });
 }
 

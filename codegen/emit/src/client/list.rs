@@ -5,7 +5,7 @@ use counterpart_model::{
 };
 
 use crate::context::scope::Scope;
-use crate::operations::output;
+use crate::operations::{has_named_fields, output};
 use crate::print::literal::{integer, list, string};
 use crate::print::{Sheet, template};
 use crate::types::decoding::decode_value;
@@ -55,9 +55,18 @@ impl<'c> PagedList<'c> {
         let list_items = scope.import("counterpart::client::ListItems");
         let list_pages = scope.import("counterpart::client::ListPages");
         let paging = &self.paging;
-        let into_items = match self.locate_items(scope) {
-            Some(items) => format!("into_items_at(paging, {decode_item}, |page| {items})"),
+        let places = self.locate_items(scope);
+        let into_items = match &places {
+            Some([_, unique]) => format!("into_items_at(paging, {decode_item}, |page| {unique})"),
             None => format!("into_items(paging, {decode_item})"),
+        };
+        let into_pages = match places.zip(self.page_pattern()) {
+            Some(([shared, unique], page)) => {
+                format!(
+                    "into_pages_at(paging, {decode_item}, |{page}| {shared}, |{page}| {unique})"
+                )
+            }
+            None => format!("into_pages(paging, {decode_item})"),
         };
 
         template!(
@@ -74,15 +83,23 @@ impl<'c> PagedList<'c> {
             #[inline]
             pub fn pages(self) -> {list_pages}<{response}, {item}, {error}> {{
                 let paging = {paging};
-                self.0.into_pages(paging, {decode_item})
+                self.0.{into_pages}
             }}
             "
         );
     }
 
-    /// Returns an expression like `page.data.as_mut()?.items.as_mut()`, which borrows the items
-    /// from the call's output. Returns `None` unless only plain fields lead to them.
-    fn locate_items(&self, scope: &Scope<'_>) -> Option<String> {
+    /// Returns a pattern like `ListResponse::Ok(page)`, if the operation has only one response.
+    fn page_pattern(&self) -> Option<String> {
+        let [only] = self.operation.responses.as_slice() else { return None };
+        let fields = if has_named_fields(only) { " { body: page, .. }" } else { "(page)" };
+        Some(format!("{}::{}{fields}", self.operation.names.response, only.rust))
+    }
+
+    /// Returns expressions like `page.data.as_ref()?.items.as_ref()`, which borrow the items from
+    /// the call's output, first shared and then mutably. Returns `None` unless only plain fields
+    /// lead to them.
+    fn locate_items(&self, scope: &Scope<'_>) -> Option<[String; 2]> {
         let mut ty = self.operation.page_body()?.ty;
         // Another scope compares the types, since this one would import what it has seen.
         let mut spelling = scope.for_another_file();
@@ -117,11 +134,12 @@ impl<'c> PagedList<'c> {
             };
         }
 
-        Some(match place.strip_suffix('?') {
+        let borrow = |place: &str, reference| match place.strip_suffix('?') {
             Some(optional) => optional.to_owned(),
             None if self.path.is_empty() => "Some(page)".to_owned(),
-            None => format!("Some(&mut {place})"),
-        })
+            None => format!("Some({reference}{place})"),
+        };
+        Some([borrow(&place.replace(".as_mut()", ".as_ref()"), "&"), borrow(&place, "&mut ")])
     }
 }
 

@@ -107,7 +107,12 @@ impl UserCurrentListReposCall {
         UserCurrentListReposResponse, types::Repository, UserCurrentListReposError,
     > {
         let paging = Paging::pages_from(PageInput::Query("page"), 1);
-        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+        self.0.into_pages_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |UserCurrentListReposResponse::Ok(page)| Some(page),
+            |UserCurrentListReposResponse::Ok(page)| Some(page),
+        )
     }
 }
 

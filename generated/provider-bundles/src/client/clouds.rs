@@ -139,7 +139,12 @@ impl ListCloudsCall {
     #[inline]
     pub fn pages(self) -> ListPages<ListCloudsResponse, types::CloudResponse, ListCloudsError> {
         let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
-        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+        self.0.into_pages_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |ListCloudsResponse::Ok(page)| Some(&page.items),
+            |ListCloudsResponse::Ok(page)| Some(&mut page.items),
+        )
     }
 }
 

@@ -190,7 +190,12 @@ impl ListProviderBundlesCall {
         ListProviderBundlesResponse, types::ProviderBundleResponse, ListProviderBundlesError,
     > {
         let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
-        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+        self.0.into_pages_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |ListProviderBundlesResponse::Ok(page)| Some(&page.items),
+            |ListProviderBundlesResponse::Ok(page)| Some(&mut page.items),
+        )
     }
 }
 
@@ -251,7 +256,12 @@ impl ListProviderBundleCloudsCall {
         ListProviderBundleCloudsError,
     > {
         let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
-        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+        self.0.into_pages_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |ListProviderBundleCloudsResponse::Ok(page)| Some(&page.items),
+            |ListProviderBundleCloudsResponse::Ok(page)| Some(&mut page.items),
+        )
     }
 }
 
@@ -289,6 +299,11 @@ impl ListProviderBundleVersionsCall {
         ListProviderBundleVersionsError,
     > {
         let paging = Paging::cursor(PageInput::Query("cursor"), &["next_cursor"]).items(&["items"]);
-        self.0.into_pages(paging, |v: counterpart::Value<'_>| v.value())
+        self.0.into_pages_at(
+            paging,
+            |v: counterpart::Value<'_>| v.value(),
+            |ListProviderBundleVersionsResponse::Ok(page)| Some(&page.items),
+            |ListProviderBundleVersionsResponse::Ok(page)| Some(&mut page.items),
+        )
     }
 }

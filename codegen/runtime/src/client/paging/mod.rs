@@ -8,7 +8,7 @@
 //! self.0.into_pages(paging, |v| v.value())
 //! ```
 //!
-//! If the items are in a plain field, it also names that field, so that `items` decodes them once.
+//! If the items are in a plain field, it also names that field, so that they're decoded once.
 //!
 //! | file | job |
 //! |---|---|

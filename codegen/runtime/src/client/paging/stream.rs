@@ -1,7 +1,7 @@
 //! The streams of items and of pages.
 
 use super::error::{PageError, PageErrorKind};
-use super::page::{DecodedPage, Outlined, Page};
+use super::page::{DecodedPage, Outlined, Page, PageItems};
 use super::progress::{Next, Progress};
 use super::rule::Paging;
 use crate::client::call::{Operation, PendingCall, prepare};
@@ -102,7 +102,22 @@ impl<Q: Operation> PendingCall<Q> {
         paging: Paging,
         read_item: fn(Value<'_>) -> Option<I>,
     ) -> ListPages<Q::Response, I, Q::Problem> {
-        self.into_list(paging, read_item, |response| (response, None))
+        self.into_pages_at(paging, read_item, |_| None, |_| None)
+    }
+
+    /// Like [`into_pages`](Self::into_pages), but each page borrows its items from the field of its
+    /// response that both functions find.
+    pub fn into_pages_at<I: 'static>(
+        self,
+        paging: Paging,
+        read_item: fn(Value<'_>) -> Option<I>,
+        locate: fn(&Q::Response) -> Option<&Vec<I>>,
+        locate_mut: fn(&mut Q::Response) -> Option<&mut Vec<I>>,
+    ) -> ListPages<Q::Response, I, Q::Problem> {
+        self.into_list(paging, read_item, move |response| {
+            let items = locate(&response).map(|_| PageItems::InReply(locate, locate_mut));
+            (response, items)
+        })
     }
 
     /// The items of these pages.
@@ -125,7 +140,7 @@ impl<Q: Operation> PendingCall<Q> {
         // The whole response is decoded, since a wrong cursor or flag would end the list early.
         let pages = self.into_list(paging, read_item, move |response| {
             let mut output = (Q::CONVERSIONS.into_output)(response);
-            ((), locate(&mut output).map(std::mem::take))
+            ((), locate(&mut output).map(std::mem::take).map(PageItems::Separate))
         });
         ListItems { pages, items: Vec::new().into_iter() }
     }
@@ -135,7 +150,7 @@ impl<Q: Operation> PendingCall<Q> {
         self,
         paging: Paging,
         read_item: fn(Value<'_>) -> Option<I>,
-        split: impl Fn(Q::Response) -> (R, Option<Vec<I>>) + Send + 'static,
+        split: impl Fn(Q::Response) -> (R, Option<PageItems<R, I>>) + Send + 'static,
     ) -> ListPages<R, I, Q::Problem> {
         let requests = Requests::new(self, paging);
         let decode = Box::new(move |ended: EndedCall| {

@@ -99,6 +99,7 @@ enum Reading {
     DecodedItems,
     /// What it calls otherwise.
     Items,
+    DecodedPages,
     Pages,
 }
 
@@ -152,8 +153,17 @@ impl Scenario {
                 outcome.add_all(items).await;
             }
             Reading::Items => outcome.add_all(call.into_items(paging, Item::decode)).await,
-            Reading::Pages => {
-                let mut pages = call.into_pages(paging, Item::decode);
+            Reading::Pages | Reading::DecodedPages => {
+                let mut pages = if matches!(reading, Reading::Pages) {
+                    call.into_pages(paging, Item::decode)
+                } else {
+                    call.into_pages_at(
+                        paging,
+                        Item::decode,
+                        |ListResponse::Ok(page)| page.items.as_ref(),
+                        |ListResponse::Ok(page)| page.items.as_mut(),
+                    )
+                };
                 while let Some(page) = pages.next().await {
                     outcome.add(page.map(counterpart::client::Page::into_items));
                 }
@@ -251,7 +261,8 @@ fn random_page(rng: &mut Rng, index: usize, count: usize) -> String {
     spelling(rng, &PAGES, &properties.join(",\n"))
 }
 
-const PAGERS: [Reading; 3] = [Reading::DecodedItems, Reading::Items, Reading::Pages];
+const PAGERS: [Reading; 4] =
+    [Reading::DecodedItems, Reading::Items, Reading::DecodedPages, Reading::Pages];
 
 #[tokio::test]
 async fn pagers_agree_with_a_loop_of_calls() {

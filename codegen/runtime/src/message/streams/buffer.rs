@@ -2,9 +2,10 @@
 
 use crate::json::decoding::meter::{AnyMeter, Meter, Room};
 use crate::message::body::{Body, BodyError, NoRoom};
-use bytes::{Buf as _, Bytes};
+use bytes::Bytes;
 use futures_core::Stream;
 use memchr::memchr2;
+use std::ops::Range;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -27,15 +28,22 @@ pub(super) enum LineEnds {
     Json,
 }
 
-/// A reader of lines.
+/// A reader of lines, which only copies those that span chunks.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a reader")]
 pub(super) struct LineReader {
     body: Body,
-    /// Received bytes that have not been looked at. They are split one line at a time, since a list
-    /// of short lines would take many times their memory.
-    unread: Bytes,
-    /// The start of a line that is not complete yet.
-    rest: Vec<u8>,
-    put_back: Option<Vec<u8>>,
+    /// The latest bytes. They are split one line at a time, since a list of short lines would take
+    /// many times their memory.
+    chunk: Bytes,
+    /// The position in `chunk` of the bytes that have not been looked at.
+    unread: usize,
+    /// The current line, unless it began in an earlier chunk.
+    in_place: Range<usize>,
+    /// The parts so far of a line that spans chunks.
+    joined: Vec<u8>,
+    /// Whether the current line is complete, and has been handed out.
+    has_line: bool,
+    is_put_back: bool,
     ends: LineEnds,
     /// Whether the last byte was a CR that ended a line. An LF after it belongs to the same line
     /// end.
@@ -52,9 +60,12 @@ impl LineReader {
         Self {
             meter: body.take_room().map(Meter::new),
             body,
-            unread: Bytes::new(),
-            rest: Vec::new(),
-            put_back: None,
+            chunk: Bytes::new(),
+            unread: 0,
+            in_place: 0..0,
+            joined: Vec::new(),
+            has_line: false,
+            is_put_back: false,
             ends,
             after_cr: false,
             ended: false,
@@ -62,28 +73,33 @@ impl LineReader {
         }
     }
 
-    /// The next line. The last one may lack its line end.
+    /// Moves to the next [`line`](Self::line). The last one may lack its line end.
     pub(super) fn poll_line(
         &mut self,
         context: &mut Context<'_>,
-    ) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
+    ) -> Poll<Option<Result<(), BodyError>>> {
         if std::mem::take(&mut self.has_ended_item)
             && let Some(meter) = &self.meter
         {
             meter.clear();
         }
-        if let Some(line) = self.put_back.take() {
-            return Poll::Ready(Some(Ok(line)));
+        if std::mem::take(&mut self.is_put_back) {
+            return Poll::Ready(Some(Ok(())));
+        }
+        if std::mem::take(&mut self.has_line) {
+            self.in_place = 0..0;
+            self.joined.clear();
+            self.joined.shrink_to(KEPT_CAPACITY);
         }
 
         while !self.ended {
-            if self.unread.is_empty() {
+            if self.unread == self.chunk.len() {
                 // The connection can only reuse its buffer once no slice refers to it.
-                self.unread = Bytes::new();
+                self.set_chunk(Bytes::new());
                 match ready!(Pin::new(&mut self.body).poll_next(context)) {
                     None => self.ended = true,
                     Some(Err(error)) => return self.fail(error),
-                    Some(Ok(bytes)) => self.unread = bytes,
+                    Some(Ok(bytes)) => self.set_chunk(bytes),
                 }
                 continue;
             }
@@ -92,31 +108,51 @@ impl LineReader {
             if self.meter.as_ref().is_some_and(|meter| !meter.add(length)) {
                 return self.fail(self.no_room());
             }
-            self.rest.extend_from_slice(self.unread.get(..length).unwrap_or_default());
-            if let Some(line_end) = line_end {
-                self.unread.advance(length + line_end);
-                return Poll::Ready(Some(Ok(std::mem::take(&mut self.rest))));
+            let part = self.unread..self.unread + length;
+            self.unread = part.end + line_end.unwrap_or(0);
+            self.has_line = line_end.is_some();
+            if self.has_line && self.joined.is_empty() {
+                self.in_place = part;
+            } else {
+                self.joined.extend_from_slice(self.chunk.get(part).unwrap_or_default());
             }
-            if self.rest.len() > MAX_LINE {
+            if self.has_line {
+                return Poll::Ready(Some(Ok(())));
+            }
+            if self.joined.len() > MAX_LINE {
                 return self.fail(BodyError::Malformed("a line of the stream is too long"));
             }
-            self.unread.clear();
         }
-        let rest = std::mem::take(&mut self.rest);
-        Poll::Ready((!rest.is_empty()).then_some(Ok(rest)))
+        self.has_line = !self.joined.is_empty();
+        Poll::Ready(self.has_line.then_some(Ok(())))
     }
 
-    /// Takes back the line that was just returned, so that the next one needs no allocation.
-    pub(super) fn recycle(&mut self, mut line: Vec<u8>) {
-        if line.capacity() <= KEPT_CAPACITY {
-            line.clear();
-            self.rest = line;
+    /// The current line, which is empty at the end of the body.
+    #[inline]
+    pub(super) fn line(&self) -> &[u8] {
+        if self.joined.is_empty() {
+            self.chunk.get(self.in_place.clone()).unwrap_or_default()
+        } else {
+            &self.joined
         }
     }
 
-    /// Makes a line the next one again.
-    pub(super) fn put_back(&mut self, line: Vec<u8>) {
-        self.put_back = Some(line);
+    /// Like [`line`](Self::line), without a second copy of a long line.
+    pub(super) fn take_line(&mut self) -> Vec<u8> {
+        if self.joined.is_empty() { self.line().to_vec() } else { std::mem::take(&mut self.joined) }
+    }
+
+    /// Skips the next line if it's a lone LF that has arrived. The current line stays.
+    #[inline]
+    pub(super) fn skip_blank_line(&mut self) -> bool {
+        let is_blank = !self.after_cr && self.chunk.get(self.unread) == Some(&b'\n');
+        self.unread += usize::from(is_blank);
+        is_blank
+    }
+
+    /// Makes the current line the next one again.
+    pub(super) fn put_back(&mut self) {
+        self.is_put_back = true;
     }
 
     pub(super) fn meter(&self) -> AnyMeter<'_> {
@@ -142,20 +178,21 @@ impl LineReader {
     /// The number of unread bytes that belong to the current line. If they complete it, also the
     /// number of bytes to skip after them. There must be unread bytes.
     fn find_line_end(&mut self) -> (usize, Option<usize>) {
-        if std::mem::take(&mut self.after_cr) && self.unread.starts_with(b"\n") {
-            self.unread.advance(1);
+        if std::mem::take(&mut self.after_cr) && self.chunk.get(self.unread) == Some(&b'\n') {
+            self.unread += 1;
         }
+        let unread = self.chunk.get(self.unread..).unwrap_or_default();
 
         // The separator at the start of a record belongs to it.
         let start =
-            usize::from(self.rest.is_empty() && self.unread.first() == Some(&RECORD_SEPARATOR));
-        let searched = self.unread.get(start..).unwrap_or_default();
+            usize::from(self.joined.is_empty() && unread.first() == Some(&RECORD_SEPARATOR));
+        let searched = unread.get(start..).unwrap_or_default();
         let other_end = match self.ends {
             LineEnds::Events => b'\r',
             LineEnds::Json => RECORD_SEPARATOR,
         };
         let Some(found) = memchr2(b'\n', other_end, searched) else {
-            return (self.unread.len(), None);
+            return (unread.len(), None);
         };
 
         let is_line_feed = searched.get(found) == Some(&b'\n');
@@ -168,10 +205,15 @@ impl LineReader {
         }
     }
 
-    fn fail(&mut self, error: BodyError) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
+    fn set_chunk(&mut self, chunk: Bytes) {
+        self.chunk = chunk;
+        self.unread = 0;
+    }
+
+    fn fail(&mut self, error: BodyError) -> Poll<Option<Result<(), BodyError>>> {
         self.ended = true;
-        self.unread = Bytes::new();
-        self.rest = Vec::new();
+        self.set_chunk(Bytes::new());
+        self.joined = Vec::new();
         Poll::Ready(Some(Err(error)))
     }
 }

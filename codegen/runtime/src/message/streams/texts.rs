@@ -33,18 +33,19 @@ impl TextReader {
         &mut self,
         context: &mut Context<'_>,
     ) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
-        while let Some(line) = ready!(self.lines.poll_line(context)).transpose()? {
+        while ready!(self.lines.poll_line(context)).transpose()?.is_some() {
+            let line = self.lines.line();
             let after_separator = line.strip_prefix(&[RECORD_SEPARATOR]);
             match (&self.record, after_separator) {
-                (None, None) => return Poll::Ready(Some(Ok(line))),
+                (None, None) => return Poll::Ready(Some(Ok(self.lines.take_line()))),
                 (Some(_), Some(_)) => {
-                    self.lines.put_back(line);
+                    self.lines.put_back();
                     break;
                 }
                 _ => {}
             }
             let record = self.record.get_or_insert_default();
-            record.add(after_separator.unwrap_or(&line));
+            record.add(after_separator.unwrap_or(line));
             if record.text.len() > MAX_LINE {
                 return Poll::Ready(Some(Err(BodyError::Malformed(
                     "a record of the stream is too long",

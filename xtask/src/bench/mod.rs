@@ -54,8 +54,8 @@ enum Part {
     /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the
     /// gateway is installed.
     Rest,
-    /// ProtoJSON for messages of several shapes, compared with pbjson, and a large message in gRPC
-    /// and REST calls, compared with tonic.
+    /// REST and Connect calls and serde's traits for messages of several shapes, compared with
+    /// pbjson, and a large message in gRPC and REST calls, compared with tonic.
     LargeMessages,
     /// gRPC and Connect calls over a socket, compared with tonic.
     Rpc,

@@ -12,6 +12,10 @@ use crate::workspace::{Outcome, cargo, output, root, run as run_command, target}
 const OGEN: &str = "github.com/ogen-go/ogen";
 const OGEN_VERSION: &str = "v1.25.0";
 
+/// callgrind counts `rep movsb` once for each byte, so glibc has to copy with a loop instead.
+const TUNABLES: &str = "glibc.cpu.x86_rep_movsb_threshold=1000000000:\
+                        glibc.cpu.x86_rep_stosb_threshold=1000000000";
+
 /// The dependencies of the handwritten server as in `counterpart-cost`, with sonic-rs in the place
 /// of serde_json.
 const SONIC_MANIFEST: &str = r#"
@@ -71,16 +75,13 @@ pub(super) fn run_calls(arguments: &Arguments) -> Outcome {
 pub(super) fn run_large_messages(arguments: &Arguments) -> Outcome {
     let selection =
         ["--package", "counterpart-cost", "--features", "grpc", "--bin", "counterpart-cost-grpc"];
-    run_command(&mut program(&selection, arguments))
+    run_command(program(&selection, arguments).env("GLIBC_TUNABLES", TUNABLES))
 }
 
 pub(super) fn run_rpc(arguments: &Arguments) -> Outcome {
-    // callgrind counts `rep movsb` once for each byte, so glibc has to copy with a loop instead.
-    let tunables = "glibc.cpu.x86_rep_movsb_threshold=1000000000:\
-                    glibc.cpu.x86_rep_stosb_threshold=1000000000";
     let selection =
         ["--package", "counterpart-cost", "--features", "grpc", "--bin", "counterpart-cost-rpc"];
-    run_command(program(&selection, arguments).env("GLIBC_TUNABLES", tunables))
+    run_command(program(&selection, arguments).env("GLIBC_TUNABLES", TUNABLES))
 }
 
 pub(super) fn run_rest(arguments: &Arguments) -> Outcome {

@@ -5,8 +5,7 @@ use std::convert::Infallible;
 use counterpart_cost::Outcome;
 use http_body_util::{BodyExt as _, Full};
 use prost::Message as _;
-use tonic::body::Body;
-use tonic::codegen::{Bytes, Service, http};
+use tonic::codegen::{Body, Bytes, Service, http};
 use tower_layer::Layer as _;
 
 use crate::ours::grpc::rest::RestLayer;
@@ -16,7 +15,7 @@ use crate::ours::{REST_BINDINGS, shop};
 use crate::theirs::shop_server::{Shop, ShopServer};
 use crate::{orders, repeat, theirs};
 
-struct Echo;
+pub(crate) struct Echo;
 
 impl shop::Handlers for Echo {
     async fn echo(&self, _: Call, orders: Orders) -> Result<Orders, Failure<shop::EchoError>> {
@@ -64,16 +63,19 @@ fn grpc_request() -> Outcome<http::Request<Bytes>> {
     Ok(request.body(frame.into())?)
 }
 
-pub(crate) fn repeat_call<S>(mut service: S, request: &http::Request<Bytes>) -> Outcome
+pub(crate) fn repeat_call<S, B>(mut service: S, request: &http::Request<Bytes>) -> Outcome
 where
-    S: Service<http::Request<Full<Bytes>>, Response = http::Response<Body>, Error = Infallible>,
+    S: Service<http::Request<Full<Bytes>>, Response = http::Response<B>, Error = Infallible>,
+    B: Body<Error: std::error::Error + 'static>,
 {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     repeat(|| {
         runtime.block_on(async {
             let response = service.call(request.clone().map(Full::new)).await?;
+            let is_success = response.status().is_success();
             let body = response.into_body().collect().await?.to_bytes();
-            if body.len() != request.body().len() {
+            // JSON can come back in another spelling, and REST adds the unset fields.
+            if !is_success || body.len() < request.body().len() * 9 / 10 {
                 return Err(format!("expected an echo, found {body:?}").into());
             }
             Ok(body)

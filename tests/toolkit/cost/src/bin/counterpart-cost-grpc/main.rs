@@ -1,6 +1,7 @@
-//! Counts the instructions for ProtoJSON, and for gRPC and REST calls with a message of 55 orders.
+//! Counts the instructions for ProtoJSON, and for gRPC, REST and Connect calls, with mimalloc.
 
 mod calls;
+mod json_calls;
 mod shapes;
 
 mod ours {
@@ -21,12 +22,22 @@ use counterpart_cost::{Outcome, callgrind};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use self::json_calls::JsonCall;
 use self::ours::types::shop::{Line, Order, Orders, State};
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const REPETITIONS: u32 = 20;
 
 fn main() -> Outcome {
-    let text = serde_json::to_string(&orders())?;
+    let text = &*serde_json::to_string(&orders())?.leak();
+    let call = JsonCall { name: "orders", json: text, aim: 0.8 };
+    let mut json_calls = vec![
+        call.rest::<theirs::Orders>("/orders"),
+        call.connect::<theirs::Orders>("/shop.Shop/Echo"),
+    ];
+    json_calls.extend(shapes::json_calls());
     let mut json = Vec::from(compare_json::<Orders, theirs::Orders>("orders", text, [1.5, 2.5]));
     json.extend(shapes::cases());
     let calls = vec![
@@ -38,20 +49,20 @@ fn main() -> Outcome {
         vec![work("whole numbers, REST", Some(1.15), shapes::whole_numbers, shapes::fractions)];
 
     count_tables(vec![
-        ("ProtoJSON, compared with pbjson", json),
+        ("A server echoes JSON, compared with axum and pbjson", json_calls),
+        ("serde's traits, compared with pbjson", json),
         ("A server echoes 55 orders, compared with a gRPC call to tonic", calls),
         ("A server echoes 1,000 numbers such as 12.0, compared with 12.5", numbers),
     ])
 }
 
 /// Compares reading and writing a message. `aims` has a ratio for each, in that order.
-fn compare_json<Ours, Theirs>(name: &str, json: String, aims: [f64; 2]) -> [Work; 2]
+fn compare_json<Ours, Theirs>(name: &str, json: &'static str, aims: [f64; 2]) -> [Work; 2]
 where
     Ours: DeserializeOwned + Serialize,
     Theirs: DeserializeOwned + Serialize,
 {
     let [reading, writing] = aims.map(Some);
-    let json = &*json.leak();
     [
         work(
             &format!("{name}, reading"),

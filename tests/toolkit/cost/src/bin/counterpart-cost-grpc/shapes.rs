@@ -17,16 +17,22 @@ mod theirs {
     include!(concat!(env!("OUT_DIR"), "/shapes.serde.rs"));
 }
 
+use std::sync::LazyLock;
+
 use counterpart_cost::Outcome;
 use counterpart_cost::work::Work;
+use tonic::codegen::{Bytes, http};
 use tower_layer::Layer as _;
 
 use self::ours::grpc::rest::RestLayer;
-use self::ours::grpc::{Call, Failure};
-use self::ours::types::shapes::{Devices, Queues, Readings, Report, Trace, Upload};
+use self::ours::grpc::{Call, Failure, Receiver, Responses};
+use self::ours::types::shapes::{
+    Basket, Checkout, Devices, Queues, Readings, Report, Trace, Upload,
+};
 use self::ours::{REST_BINDINGS, meter};
 use crate::calls::{repeat_call, rest_request};
 use crate::compare_json;
+use crate::json_calls::JsonCall;
 
 const UPLOAD: &str = r#"{"path":"photos/2025/harbor-at-dawn.jpeg",
     "progress":{"sentBytes":18350080,"totalBytes":41943517}}"#;
@@ -58,19 +64,53 @@ const DEVICE: &str = r#"{"nickname":"gate @@","freeBytes":"73@@412096","charging
     "ports":{"22":{"protocol":"ssh","packets":"4@@"},"443":{"protocol":"https","packets":"9@@017"}},
     "certificate":"MIIBszCCAVmgAwIBAgIU@@k3bWx0eXBlLWRldmljZS1jZXJ0aWZpY2F0ZS1ieXRlcy0wMTIzNDU2"}"#;
 
+const LINE: &str = r#"{"sku":"SKU-1000@@",
+    "description":"A sturdy article for everyday use, number @@ of the spring catalogue",
+    "quantity":@@,"priceCents":"19@@","state":"STATE_OPEN","tags":["outdoor","discounted"]}"#;
+
+static SMALL: LazyLock<String> = LazyLock::new(|| compact(UPLOAD));
+static BASKET: LazyLock<String> =
+    LazyLock::new(|| format!(r#"{{"id":"order-20270104","lines":{}}}"#, list(LINE, 180)));
+static TRACE: LazyLock<String> = LazyLock::new(|| format!(r#"{{"steps":{}}}"#, list(STEP, 30)));
+static QUEUES: LazyLock<String> = LazyLock::new(|| format!(r#"{{"queues":{}}}"#, list(QUEUE, 30)));
+static REPORT: LazyLock<String> =
+    LazyLock::new(|| format!(r#"{{"data":{{"title":"Stock","rows":{}}}}}"#, list(ROW, 60)));
+static DEVICES: LazyLock<String> =
+    LazyLock::new(|| format!(r#"{{"devices":{}}}"#, list(DEVICE, 30)));
+
 pub(crate) fn cases() -> impl Iterator<Item = Work> {
-    let trace = format!(r#"{{"steps":{}}}"#, list(STEP, 30));
-    let queues = format!(r#"{{"queues":{}}}"#, list(QUEUE, 30));
-    let report = format!(r#"{{"data":{{"title":"Stock","rows":{}}}}}"#, list(ROW, 60));
-    let devices = format!(r#"{{"devices":{}}}"#, list(DEVICE, 30));
     let cases = [
-        compare_json::<Upload, theirs::Upload>("small", compact(UPLOAD), [1.2, 2.5]),
-        compare_json::<Trace, theirs::Trace>("trace", trace, [1.8, 2.3]),
-        compare_json::<Queues, theirs::Queues>("durations", queues, [1.8, 2.5]),
-        compare_json::<Report, theirs::Report>("Struct", report, [1.8, 4.0]),
-        compare_json::<Devices, theirs::Devices>("wrappers and maps", devices, [1.8, 2.5]),
+        compare_json::<Upload, theirs::Upload>("small", &SMALL, [1.2, 2.5]),
+        compare_json::<Trace, theirs::Trace>("trace", &TRACE, [1.8, 2.3]),
+        compare_json::<Queues, theirs::Queues>("durations", &QUEUES, [1.8, 2.5]),
+        compare_json::<Report, theirs::Report>("Struct", &REPORT, [1.8, 4.0]),
+        compare_json::<Devices, theirs::Devices>("wrappers and maps", &DEVICES, [1.8, 2.5]),
     ];
     cases.into_iter().flatten()
+}
+
+pub(crate) fn json_calls() -> impl Iterator<Item = Work> {
+    let call = |name, json: &'static str, aim| JsonCall { name, json, aim };
+    let calls = [
+        call("strings", &BASKET, 0.8).both::<theirs::Basket>("/shapes.Meter/EchoBasket"),
+        [
+            call("strings in a field", &BASKET, 0.8).rest::<theirs::Basket>("/baskets"),
+            call("strings in a stream", &BASKET, 0.8)
+                .rest::<theirs::Basket>("/shapes.Meter/EchoStream"),
+        ],
+        call("trace", &TRACE, 1.0).both::<theirs::Trace>("/shapes.Meter/EchoTrace"),
+        call("durations", &QUEUES, 1.05).both::<theirs::Queues>("/shapes.Meter/EchoQueues"),
+        call("wrappers and maps", &DEVICES, 1.3)
+            .both::<theirs::Devices>("/shapes.Meter/EchoDevices"),
+        call("Struct", &REPORT, 2.4).both::<theirs::Report>("/shapes.Meter/EchoReport"),
+        call("small", &SMALL, 1.67).both::<theirs::Upload>("/shapes.Meter/EchoUpload"),
+    ];
+    calls.into_iter().flatten()
+}
+
+pub(crate) fn repeat_json_call(request: &http::Request<Bytes>) -> Outcome {
+    let layer = RestLayer::new(REST_BINDINGS).accept_connect();
+    repeat_call(layer.layer(meter::service(Echo)), request)
 }
 
 pub(crate) fn whole_numbers() -> Outcome {
@@ -83,15 +123,47 @@ pub(crate) fn fractions() -> Outcome {
 
 struct Echo;
 
+macro_rules! echo_methods {
+    ($($method:ident($message:ty) -> $error:ident;)*) => {$(
+        async fn $method(
+            &self,
+            _: Call,
+            message: $message,
+        ) -> Result<$message, Failure<meter::$error>> {
+            Ok(message)
+        }
+    )*};
+}
+
 impl meter::Handlers for Echo {
-    async fn echo(&self, _: Call, values: Readings) -> Result<Readings, Failure<meter::EchoError>> {
-        Ok(values)
+    echo_methods! {
+        echo(Readings) -> EchoError;
+        echo_upload(Upload) -> EchoUploadError;
+        echo_basket(Basket) -> EchoBasketError;
+        echo_trace(Trace) -> EchoTraceError;
+        echo_queues(Queues) -> EchoQueuesError;
+        echo_report(Report) -> EchoReportError;
+        echo_devices(Devices) -> EchoDevicesError;
+        echo_field(Checkout) -> EchoFieldError;
+    }
+
+    async fn echo_stream(
+        &self,
+        _: Call,
+        mut requests: Receiver<Basket>,
+        responses: Responses<'_, Basket>,
+    ) -> Result<(), Failure<meter::EchoStreamError>> {
+        let responses = responses.open();
+        while let Some(basket) = requests.message().await? {
+            responses.send(basket).await?;
+        }
+        Ok(())
     }
 }
 
 fn echo_readings(number: &str) -> Outcome {
     let request = rest_request("/readings", format!(r#"{{"values":{}}}"#, list(number, 1000)))?;
-    repeat_call(RestLayer::new(REST_BINDINGS).layer(meter::service(Echo)), &request)
+    repeat_json_call(&request)
 }
 
 fn list(item: &str, length: usize) -> String {

@@ -55,8 +55,8 @@ impl Task {
         match self {
             Self::Get | Self::Post | Self::NotFound | Self::ItemsByNumber => 1.05,
             Self::ItemsOfObjects | Self::ItemsOfTexts => 0.9,
-            Self::PagesOfObjects | Self::PagesOfTexts => 1.65,
-            Self::Events => 1.3,
+            Self::PagesOfObjects | Self::PagesOfTexts => 0.92,
+            Self::Events => 1.15,
             Self::LargeObjects => 0.58,
             Self::LargeTexts => 0.93,
         }

@@ -83,7 +83,7 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     diagnostics
 }
 
-/// Returns the [`undocumented_refusals`] that only ask for one of the [`missing_statuses`].
+/// Returns the [`undocumented_refusals`] that only ask for a missing status.
 #[must_use]
 pub fn missing_status_warnings(contract: &Contract) -> Vec<Diagnostic> {
     let warnings = refusal_warnings(contract).into_iter();

@@ -176,7 +176,10 @@ fn the_first_error_in_the_text_is_reported() {
 
 #[test]
 fn the_last_of_repeated_properties_counts_unless_losses_are_rejected() {
+    // These are enough replaced values to be dropped several times on the way.
+    let many = format!(r#"{{"message":"a",{}"code":2}}"#, r#""code":1,"#.repeat(9000));
     let cases = [
+        ("google.rpc.Status", many.as_str(), r#"{"code":2,"message":"a"}"#, "code"),
         (
             "google.rpc.Status",
             r#"{"code":1,"message":"a","code":2}"#,

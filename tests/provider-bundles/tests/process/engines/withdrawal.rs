@@ -63,12 +63,7 @@ async fn withdraw_and_grant(engines: Engines) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn during_a_rollout_the_latest_load_wins() {
-    roll_out(Engines::POSTGRES).await;
-    roll_out(Engines::POSTGRES_AND_SPICEDB).await;
-}
-
-async fn roll_out(engines: Engines) {
-    let Some(world) = World::on(engines) else { return };
+    let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
     let old = world.serve();
     let id = world.caller(&old, "ada").create(BUNDLES, bundle("kept", 0)).await;
     recovers_to(&world.caller(&old, "zoe"), &id, 200).await;

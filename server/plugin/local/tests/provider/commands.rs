@@ -196,6 +196,7 @@ async fn a_failed_or_interrupted_restore_keeps_the_old_data() {
         return;
     };
     let stack = machine.deploy(settings.clone()).await.unwrap();
+    fs::write(machine.file("site/data/old"), "").unwrap();
     let backup = machine.back_up(&stack).await.pop().unwrap();
     fs::write(machine.file("site/data/new"), "kept")
         .and_then(|()| fs::write(machine.file("site/strict"), ""))

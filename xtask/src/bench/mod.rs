@@ -78,7 +78,8 @@ enum Part {
     /// Runs only if it is named.
     Clients,
     /// A new service's first build and its rebuild after a handler edit, compared with
-    /// openapi-generator's rust-axum if Java and Maven are installed. Runs only if it is named.
+    /// openapi-generator's rust-axum if Java and Maven are installed. `--only tutorial` builds the
+    /// README's program instead. Runs only if it is named.
     Scaffold,
     /// `cargo xtask demo`, `cargo test` and `cargo xtask test` in fresh clones of the last commit.
     /// Runs only if it is named.

@@ -36,8 +36,9 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     std::fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let rounds = if arguments.quick { 1 } else { 5 };
     let bench = Bench { counterpart: program()?, corpus: arguments.corpus(), folder, rounds };
-    let all: [(&str, Comparison); 9] = [
+    let all: [(&str, Comparison); 10] = [
         ("diff", diff::run),
+        ("diff-unedited", diff::unedited),
         ("growth", growth::run),
         ("temporal", growth::temporal),
         ("mock-start", mock::run),

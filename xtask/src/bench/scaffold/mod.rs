@@ -2,6 +2,7 @@
 //! openapi-generator's rust-axum.
 
 mod rust_axum;
+mod tutorial;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -27,6 +28,9 @@ type Scaffold = fn(&Path, &Path) -> Outcome;
 const SCAFFOLDS: [(&str, Scaffold); 2] = [("counterpart", init), (PEER, rust_axum::scaffold)];
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
+    if arguments.only.as_deref() == Some("tutorial") {
+        return tutorial::run();
+    }
     let corpus = arguments
         .corpus()
         .ok_or("pass the corpus directory with --corpus or COUNTERPART_CORPUS")?;

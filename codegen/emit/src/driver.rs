@@ -20,7 +20,7 @@ use crate::print::docs::Paragraphs;
 use crate::server::{gate, surface};
 use crate::{client, operations, server, types, webhooks};
 
-/// Returns all generated files of a contract, sorted by path, and the traits in them.
+/// Returns all generated files of a contract, sorted by path, and their outline.
 pub fn emit(contract: &Contract, options: &Options) -> (Vec<File>, Outline) {
     let contract = &arranged(contract, options);
     let served = &*served(contract);
@@ -32,7 +32,7 @@ pub fn emit(contract: &Contract, options: &Options) -> (Vec<File>, Outline) {
     let modules = Modules::new(known, options, &header).with_features(features);
 
     let mut outline = Outline::default();
-    let mut files = types::type_files(contract, &modules);
+    let mut files = types::type_files(contract, &modules, &mut outline);
     files.extend(options.is_schema_crate.then(|| shared::fingerprints_file(contract, &modules)));
     files.extend(errors::problem_files(contract, &modules));
     if !known.operations.is_empty() {
@@ -69,7 +69,7 @@ fn has_tag_features(options: &Options) -> bool {
 /// The files that are only there if there are operations.
 fn operation_files(served: &Contract, modules: &Modules<'_>, outline: &mut Outline) -> Vec<File> {
     let options = modules.options;
-    let mut files = operations::operation_files(modules.contract, modules);
+    let mut files = operations::operation_files(modules.contract, modules, outline);
     files.push(errors::taxonomy_file(modules.contract, modules.header));
     if options.sides.server() && !served.operations.is_empty() {
         let modules = Modules::new(served, options, modules.header);

@@ -25,7 +25,9 @@ pub(crate) fn webhook_files(api: &Modules<'_>, siblings: &[File]) -> Vec<File> {
     }
     let contract = &as_contract(api.contract);
     let modules = api.nested(contract);
-    let mut files = operations::operation_files(contract, &modules);
+    // The CLI writes no handlers for a receiver, so its outline is not kept.
+    let outline = &mut Outline::default();
+    let mut files = operations::operation_files(contract, &modules, outline);
     if options.sides.server() {
         files.push(sender_file(&modules));
     }
@@ -41,8 +43,7 @@ pub(crate) fn webhook_files(api: &Modules<'_>, siblings: &[File]) -> Vec<File> {
             next_to: options.sides.server().then_some(api),
             receiver_leniency: Some(leniency(options)),
         };
-        // The command writes no handlers for a receiver, so its outline is not kept.
-        files.extend(server::module_files(received, &modules, &module, &mut Outline::default()));
+        files.extend(server::module_files(received, &modules, &module, outline));
         files.extend(surface::surface_files(received, &modules));
     }
     files.iter_mut().for_each(|file| file.path.insert_str(0, "webhooks/"));

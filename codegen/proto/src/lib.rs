@@ -27,8 +27,8 @@
 //   and `http.rs` the REST routes.
 // - `lower/` builds the contract, which `counterpart-emit` generates code from.
 //
-// `model.rs` keeps a contract with its descriptors. From that, `diff/` compares two versions, and
-// `openapi/` describes the REST routes.
+// `model.rs` keeps a contract with its descriptors. From that, `diff/` compares two versions,
+// `openapi/` describes the REST routes, and `stored.rs` writes the copy in a generated crate.
 
 mod compile;
 mod declarations;
@@ -46,6 +46,7 @@ pub mod openapi;
 mod options;
 mod place;
 mod readable;
+pub mod stored;
 mod text;
 
 use counterpart_diagnostic::{Diagnostics, Sources};

@@ -8,8 +8,7 @@ use counterpart_model::Version;
 use counterpart_model::rpc::Contract;
 
 use crate::compile::{self, Compiled};
-use crate::input::descriptor_set;
-use crate::{Documents, Loaded, Request, lower};
+use crate::{Loaded, Request, lower};
 
 /// A compiled contract. Its descriptors have the parts that do not affect generated code, such as
 /// reserved numbers.
@@ -49,15 +48,6 @@ impl Model {
         found.sort();
         diagnostics.extend(found);
         model.filter(|_| !failed)
-    }
-
-    /// Compiles an encoded `FileDescriptorSet` for [`judge`](crate::judge). Returns `None` if it's
-    /// invalid.
-    pub fn of_descriptor_set(encoded: Vec<u8>, sources: &mut Sources) -> Option<Self> {
-        let set = descriptor_set::decode("descriptors".as_ref(), encoded, sources).ok()?;
-        let documents = Documents::parsed(set.files).with_cel_rules(crate::CelRules::Uncompiled);
-        let request = Request { name: "api", version: "0.0.0", roots: &set.roots, documents };
-        Self::load(&request, Purpose::Comparison, sources, &mut Diagnostics::default())
     }
 
     pub fn contract(&self) -> &Contract {

@@ -42,6 +42,11 @@ impl Places {
         Self { documents: documents.collect() }
     }
 
+    /// Returns false for a file that's built into the compiler as a descriptor.
+    pub(crate) fn has_file(&self, name: &str) -> bool {
+        self.documents.contains_key(name)
+    }
+
     /// The span of a range of bytes in a file.
     pub(crate) fn range(&self, document: &str, start: usize, len: usize) -> Option<Span> {
         let document = self.documents.get(document)?;

@@ -3,7 +3,7 @@
 //! The tables name the rules of `counterpart diff --rules`, and the additional rules below. A rule
 //! that no table knows may still compile.
 
-use counterpart_diff::verdict::{Breaks, Change, Rule};
+use counterpart_diff::verdict::{Breaks, Change};
 use counterpart_emit::Sides::{self, Both, Client, Server};
 
 counterpart_diff::rules! {
@@ -14,7 +14,7 @@ counterpart_diff::rules! {
     NAME_REASSIGNED = "name-reassigned", Breaks::CALLERS, "A Rust name now stands for another operation, input, property or value.";
     VARIANTS_REORDERED = "variants-reordered", Breaks::CALLERS, "A value that several variants accept may now select another one.";
     SECRECY_CHANGED = "secrecy-changed", Breaks::IMPLEMENTATIONS, "A value is now redacted, or no longer is.";
-    VALIDATION_CHANGED = "validation-changed", Breaks::CALLERS, "A proto's validation rule changed.";
+    RULE_RELABELED = "rule-relabeled", Breaks::CALLERS, "A CEL rule reports its violations with another ID or message.";
     NOT_COMPARED = "not-compared", Breaks::CALLERS, "The old copy skipped a part that the new one has.";
     ALTERNATIVE_REMOVED = "security-alternative-removed", Breaks::CALLERS, "A security alternative was removed, and the others are unchanged.";
     NOW_PUBLIC = "security-removed", Breaks::IMPLEMENTATIONS, "An operation no longer requires credentials.";
@@ -98,9 +98,9 @@ const ADVICE: &[(&[&str], Sides, &str)] = &[
     (&["response-enum-removed", "response-type-widened", "response-type-changed"], Client, CHECK_CASTS),
     (&["custom-type-changed"], Server, CHECK_CUSTOM_TYPE),
     (&["custom-type-changed"], Client, CHECK_CUSTOM_TYPE),
-    (&["validation-changed"], Server, RUN_DIFF),
-    (&["validation-changed"], Client, RUN_DIFF),
-    (&["operation-route-changed"], Server, "check links, proxies and layers that use the old route"),
+    (&["validation-widened"], Server, "check what handlers accept"),
+    (&["validation-narrowed"], Client, "check what callers send"),
+    (&["operation-route-changed", "http-route-removed"], Server, "check links, proxies and layers that use the old route"),
     (&["response-property-added", "response-header-added"], Server, "handlers omit it unless they set NAME"),
     (&["response-property-added", "response-header-added", "response-required-property-added", "error-property-added"], Client, "callers ignore it unless they read NAME"),
     (OPTIONAL_INPUTS, Client, "callers omit it unless they set NAME"),
@@ -131,7 +131,7 @@ const COMPILE_ERRORS: &[&str] = &[
     "operation-removed", "operation-renamed", "operation-moved", "webhook-removed",
     "required-parameter-added", "parameter-removed", "parameter-renamed",
     "required-body-added", "body-removed", "success-removed", "header-removed",
-    "error-removed", "error-code-removed",
+    "error-removed", "error-code-removed", "error-renamed",
     "required-property-added", "property-removed",
     "became-required", "became-optional", "became-nullable", "became-not-nullable",
     "type-narrowed", "type-widened", "type-changed",
@@ -199,14 +199,10 @@ fn affected(change: &Change, sides: Sides) -> Sides {
     }
 }
 
-/// Returns the proto rule with this name.
-pub(super) fn proto_rule(id: &str) -> &'static Rule {
-    let mut rules = counterpart_proto::RULES.iter();
-    rules.find(|rule| rule.id == id).expect("the names of rules never change")
-}
-
 #[cfg(test)]
 mod tests {
+    use counterpart_diff::verdict::Rule;
+
     use super::*;
     use crate::Language;
 

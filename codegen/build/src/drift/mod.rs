@@ -11,13 +11,11 @@
 mod advice;
 mod arguments;
 mod credentials;
-mod descriptors;
 mod foreign_types;
 mod openapi;
 mod proto;
 mod reassigned;
 mod respelled;
-mod validation;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -56,6 +54,8 @@ impl Build {
             Err(Damaged(file)) => {
                 let state = if file.exists() {
                     "damaged, for example by a merge conflict"
+                } else if file.ends_with(counterpart_proto::stored::FILE) {
+                    "missing, as in any crate from before Counterpart 0.3.0"
                 } else {
                     "missing"
                 };

@@ -26,9 +26,9 @@ const SUMMARIES: [(&str, &str); 5] = [
 ];
 
 /// The two versions of a crate's `openapi.json`.
-pub(super) struct Copies {
-    pub(super) old: Document,
-    pub(super) new: Document,
+struct Copies {
+    old: Document,
+    new: Document,
     old_diagnostics: Diagnostics,
 }
 
@@ -73,7 +73,7 @@ pub(super) fn changes(settings: &Settings, generated: &Crate<'_>) -> Result<Vec<
 }
 
 /// Lowers the old and the new `openapi.json`, unless one is missing or they're identical.
-pub(super) fn load(settings: &Settings, generated: &Crate<'_>) -> Result<Option<Copies>, Damaged> {
+fn load(settings: &Settings, generated: &Crate<'_>) -> Result<Option<Copies>, Damaged> {
     let Some(file) = generated.new_file(COPY) else { return Ok(None) };
     // The contract itself may be stored there, and is never replaced.
     let path = generated.folder.join(COPY).canonicalize().ok();

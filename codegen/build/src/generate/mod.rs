@@ -4,9 +4,10 @@
 //! from other crates, which it reads from disk. `progenitor/` emits a progenitor-style client
 //! instead. Protos and CRDs only need a call to their emitter. `manifest/` completes `Cargo.toml`.
 //!
-//! Each of the four emitters lists its own files, except `openapi.json`, which `openapi.rs` adds for
-//! documents and `emit_protos` for protos. A file for every crate belongs in `generate` below. Put
-//! `Options::header` in its first comment, or it will overwrite a user's own file.
+//! Each of the four emitters lists its own files, except the copies of the contract, which
+//! `openapi.rs` adds for documents and `emit_protos` for protos. A file for every crate belongs in
+//! `generate` below. Put `Options::header` in its first comment, or it will overwrite a user's own
+//! file.
 
 mod extern_schemas;
 pub(crate) mod manifest;
@@ -19,6 +20,7 @@ use counterpart_emit::crate_root::{RecursionLimit, RootAttributes};
 use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Runtime, rpc};
 use counterpart_proto::openapi::Forms;
+use counterpart_proto::stored;
 
 use crate::count;
 use crate::product::Stage;
@@ -119,6 +121,9 @@ fn emit_protos(
     if let Layout::Crate(_) = options.layout {
         let text = counterpart_proto::openapi::document(protos, Forms::Portable, &options.header());
         output.files.extend(text.map(|text| File { path: "openapi.json".to_owned(), text }));
+
+        let text = stored::write(protos, &options.header());
+        output.files.push(File { path: stored::FILE.to_owned(), text });
     }
     output.page = (!settings.omits_code).then(|| rpc::page(contract));
 }

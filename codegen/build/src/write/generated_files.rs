@@ -46,7 +46,7 @@ pub(crate) fn had_copy(folder: &Path, path: &str) -> bool {
     let has_side = |side| mentions(folder, "Cargo.toml", &format!("\"counterpart/{side}\""));
     match path {
         "openapi.json" => has_side("client") || has_side("server"),
-        "src/descriptors.rs" => mentions(folder, "src/lib.rs", "mod descriptors;"),
+        counterpart_proto::stored::FILE => mentions(folder, "src/lib.rs", "counterpart_grpc::"),
         _ => false,
     }
 }

@@ -8,7 +8,6 @@
 //! | `declared` | has the traits of that outline, with their paths for the user |
 //! | `scope` | knows the imports of a module, and how an item is written there |
 //! | `stub` | writes an implementation for such a module |
-//! | `structs` | finds the fields of the generated structs |
 //! | `patterns` | destructures a stub's input |
 //! | `oidc` | tells the author of an authenticator how to verify tokens |
 //! | `files` | lays out the handlers of a new service |
@@ -31,7 +30,6 @@ mod patterns;
 mod router;
 mod scope;
 mod sources;
-mod structs;
 mod stub;
 mod trait_index;
 mod unserved;

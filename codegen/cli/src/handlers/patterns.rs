@@ -10,9 +10,10 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_emit::outline::FieldOutline;
+
 use super::declared::Api;
 use super::scope::joined;
-use super::structs::Field;
 use super::stub::Spelling;
 
 /// A longer pattern would bury the handler.
@@ -33,7 +34,7 @@ pub(super) fn destructuring(
     spell: &mut Spelling<'_>,
 ) -> Vec<syn::Stmt> {
     let path = path.strip_prefix(&format!("{}::", api.name));
-    let Some((path, fields)) = path.and_then(|path| Some((path, api.structs().fields(path)?)))
+    let Some((path, fields)) = path.and_then(|path| Some((path, api.outline().fields(path)?)))
     else {
         return Vec::new();
     };
@@ -70,20 +71,20 @@ pub(super) fn explained(code: &str, file: &str) -> String {
 /// several media types gets one for each distinct list of fields.
 fn body_statements(
     api: &Api<'_>,
-    body: &Field,
+    body: &FieldOutline,
     request: &str,
     spell: &mut Spelling<'_>,
 ) -> Vec<String> {
     let optional = body.ty.strip_circumfix("Option<", '>');
     let written = optional.unwrap_or(&body.ty);
-    let variants = api.structs().variants(&crate_path(written)).iter();
+    let variants = api.outline().variants(&crate_path(written)).iter();
     let variants = variants.map(|(name, payload)| (Some(name), payload.as_str()));
 
     let value = format!("{request}.{}", body.name);
     let mut known = BTreeSet::new();
     let mut statements = Vec::new();
     for (variant, ty) in variants.chain([(None, written)]) {
-        let fields = api.structs().fields(&crate_path(ty));
+        let fields = api.outline().fields(&crate_path(ty));
         let Some(fields) = fields.filter(|fields| fields.len() <= MAX_FIELDS) else { continue };
         if !known.insert(fields.iter().map(|field| &field.name).collect::<BTreeSet<_>>()) {
             continue;
@@ -117,7 +118,7 @@ fn spell_type(api: &Api<'_>, ty: &str, spell: &mut Spelling<'_>) -> String {
 }
 
 /// Returns the attribute that a pattern for these fields needs, and the list between its braces.
-fn pattern_parts(fields: &[Field]) -> (&'static str, String) {
+fn pattern_parts(fields: &[FieldOutline]) -> (&'static str, String) {
     let has_deprecated = fields.iter().any(|field| field.is_deprecated);
     let list: Vec<String> = fields.iter().map(|field| format!("{}: _", field.name)).collect();
     (if has_deprecated { "#[allow(deprecated)]" } else { "" }, list.join(", "))

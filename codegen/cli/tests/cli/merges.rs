@@ -229,8 +229,10 @@ fn check_merges(name: &str, write: WriteContract) {
         }
         if !conflicting.is_empty() {
             // A proto's imports are adjacent to its first message, which the other side may change.
-            let is_expected =
-                changes.contains(&Change::AddTimestamp) && conflicting == ["src/descriptors.rs"];
+            let is_expected = changes.contains(&Change::AddTimestamp)
+                && conflicting.iter().all(|path| {
+                    ["compiled-protos.toml", "src/descriptors.rs"].contains(&path.as_str())
+                });
             conflicts.push((is_expected, format!("{edits:?}: {conflicting:?}")));
         }
     }

@@ -141,7 +141,7 @@ impl<'a> Modules<'a> {
         module: &str,
         lead: &str,
         names: fn(&Operation) -> Vec<&str>,
-        print: impl Fn(&Part<'_, 'a>, &str) -> String,
+        mut print: impl FnMut(&Part<'_, 'a>, &str) -> String,
     ) -> Vec<File> {
         let docs = Paragraphs::sentence(lead.replace("{}", &self.contract.name.wire))
             .and_line(self.header);
@@ -194,7 +194,7 @@ impl<'a> Modules<'a> {
         &self,
         module: &str,
         docs: &Paragraphs,
-        print: impl Fn(&Part<'_, 'a>, &str) -> String,
+        mut print: impl FnMut(&Part<'_, 'a>, &str) -> String,
     ) -> Vec<File> {
         let file = |(name, operations): &(String, Vec<&'a Operation>)| {
             let condition = self.features.zip(operations.first());

@@ -4,7 +4,7 @@
 //!   [`features`] assigns an SDK's Cargo features to them.
 //! - [`scope`] tracks one file's imports and [`patterns`], and spells the model's types in Rust.
 //! - [`deprecation`] decides which items are marked `#[deprecated]`.
-//! - [`outline`] records the printed traits, from which the CLI writes handler stubs.
+//! - [`outline`] records the printed traits and structs, from which the CLI writes handler stubs.
 
 pub(crate) mod deprecation;
 pub(crate) mod features;

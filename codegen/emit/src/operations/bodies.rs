@@ -59,9 +59,11 @@ fn declare_choice(
     scope: &mut Scope<'_>,
 ) -> Declaration {
     let mut entries = Vec::new();
+    let mut variants = Vec::new();
     for one in media {
         let written =
             content::one_media_type(one, &multipart_name(media, Some(choice), stem, one), scope);
+        variants.extend(written.ty.iter().map(|ty| (one.rust.clone(), ty.to_string())));
         let left = written.ty.as_ref().map_or(one.rust.clone(), |ty| format!("{}({ty})", one.rust));
         entries.push(Entry::new(
             Paragraphs::sentence(format!("`{}`", one.media_type)),
@@ -71,6 +73,7 @@ fn declare_choice(
     }
     Declaration {
         keyword: "bodies",
+        body_variants: Some((choice.clone(), variants)),
         docs: Paragraphs::sentence("A body that can use one of several media types."),
         attributes: traits::derives("Clone, PartialEq", media),
         head: format!("pub enum {choice}"),
@@ -83,6 +86,7 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
     let entries: Vec<Entry> = parts.iter().map(|part| self::part(part, scope)).collect();
     let mut declaration = Declaration {
         keyword: "multipart",
+        struct_name: Some(name.to_owned()),
         docs: Paragraphs::sentence("The parts of a multipart body."),
         head: format!("pub struct {name}"),
         ..Declaration::default()

@@ -39,6 +39,7 @@ use std::collections::BTreeSet;
 use counterpart_model::{Contract, ErrorKind, Operation};
 
 use crate::context::layout::Modules;
+use crate::context::outline::Outline;
 use crate::context::scope::Scope;
 use crate::options::File;
 use crate::print::Sheet;
@@ -46,7 +47,11 @@ use crate::print::declaration::Declaration;
 use rivals::Rivals;
 
 /// `operations.rs`, and a file for each part if there are many operations.
-pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
+pub(crate) fn operation_files(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    outline: &mut Outline,
+) -> Vec<File> {
     let lead = "Request, response and error types for the `{}` contract.";
     let rivals = Rivals::new(contract);
     let mut files = modules.files("operations", lead, main_types, |part, root| {
@@ -68,6 +73,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
             json_body::print_conversion(operation, &mut scope, &mut sheet);
             results::print_result(operation, modules, &mut scope, &mut sheet);
         }
+        outline.add_types("operations", &mut sheet);
         import_modules(part.operations, root, &mut scope);
         scope.file_text(&part.docs, sheet)
     });

@@ -34,6 +34,7 @@ pub(super) fn declare_request(
     let constructor = constructor(&entries, request_fields(operation, scope), order);
     Declaration {
         keyword: "request",
+        struct_name: Some(names.request.clone()),
         docs: Paragraphs::sentence(format!("The request type for `{}`.", names.wire)),
         attributes,
         head: format!(

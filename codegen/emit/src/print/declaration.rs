@@ -2,12 +2,17 @@
 
 use super::Sheet;
 use super::docs::Paragraphs;
+use crate::context::outline::{FieldOutline, TypeOutline};
 
 /// One invocation, such as `object! { /// Docs. pub struct Name, closed { ... } }`.
 #[derive(Debug, Default)]
 pub(crate) struct Declaration {
     /// The macro: `object`. Without one, the declaration is plain Rust.
     pub keyword: &'static str,
+    /// The name of a struct whose entries are its fields, for the outline. Not printed.
+    pub struct_name: Option<String>,
+    /// The same for a body with several media types, with each variant's name and payload.
+    pub body_variants: Option<(String, Vec<(String, String)>)>,
     /// Documentation of the declared type.
     pub docs: Paragraphs,
     /// Attributes of the declared type: `#[derive(Copy)]`.
@@ -51,6 +56,7 @@ pub(crate) struct Entry {
 impl Declaration {
     /// Prints the invocation behind an empty line.
     pub(crate) fn print(&self, sheet: &mut Sheet) {
+        self.record(sheet);
         sheet.blank();
         if self.keyword.is_empty() {
             return self.print_item(sheet);
@@ -58,6 +64,20 @@ impl Declaration {
         sheet.open(format!("{}! {{", self.keyword));
         self.print_item(sheet);
         sheet.close("}");
+    }
+
+    fn record(&self, sheet: &mut Sheet) {
+        if let Some((name, variants)) = &self.body_variants {
+            sheet.record_type(name, TypeOutline::Body(variants.clone()));
+        }
+
+        let is_exhaustive = !self.attributes.iter().any(|one| one == "#[non_exhaustive]");
+        let Some(name) = self.struct_name.as_ref().filter(|_| is_exhaustive) else { return };
+        let fields = self.entries.iter().flatten().filter_map(|entry| {
+            let (name, ty) = entry.field()?;
+            Some(FieldOutline { name: name.into(), ty: ty.into(), is_deprecated: entry.deprecated })
+        });
+        sheet.record_type(name, TypeOutline::Struct(fields.collect()));
     }
 
     fn print_item(&self, sheet: &mut Sheet) {

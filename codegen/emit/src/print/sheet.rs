@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use super::docs::Paragraphs;
 use super::layout;
-use crate::context::outline::{MethodOutline, ModuleOutline, TraitOutline};
+use crate::context::outline::{MethodOutline, ModuleOutline, TraitOutline, TypeOutline};
 
 /// Lines of Rust, and the number of blocks that are open.
 #[derive(Debug, Default)]
@@ -97,6 +97,11 @@ impl Sheet {
         self.outline.names.push((module.to_owned(), name.to_owned()));
     }
 
+    /// Adds a type to the outline.
+    pub(crate) fn record_type(&mut self, name: &str, ty: TypeOutline) {
+        self.outline.types.push((name.to_owned(), ty));
+    }
+
     /// Ends a block.
     pub(crate) fn close(&mut self, end: impl AsRef<str>) {
         self.dedent();
@@ -150,6 +155,7 @@ impl Sheet {
     pub(crate) fn append(&mut self, mut other: Self) {
         self.outline.traits.append(&mut other.outline.traits);
         self.outline.names.append(&mut other.outline.names);
+        self.outline.types.append(&mut other.outline.types);
         self.text.push_str(&other.finish());
     }
 

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::rpc::{Contract, PathSetting, ProstSettings};
+use counterpart_model::rpc::{Contract, PathSetting, ProstSettings, path_matches};
 use prost_build::{Config, Module};
 use prost_types::{DescriptorProto, EnumDescriptorProto, FileDescriptorSet};
 
 use super::comments::Comments;
 use super::folder::{file_stem, path, sheet};
-use super::{Input, aliases, redacted, stand_ins};
+use super::{Input, aliases, redacted, rust_type, stand_ins};
+use crate::context::outline::{FieldOutline, Outline, TypeOutline};
 use crate::options::File;
 use crate::print::{NO_WRAP, Sheet, literal, template};
 
@@ -52,6 +53,38 @@ pub(super) fn message_files(
     let mut files = Vec::new();
     print_module(input, &comments, "types", &root, &mut files);
     files
+}
+
+/// Adds the struct that prost generates for each message, which has one field for each `oneof`.
+pub(super) fn add_structs(contract: &Contract, outline: &mut Outline) {
+    let ProstSettings { type_attributes, message_attributes, field_attributes, .. } =
+        &contract.prost;
+    for message in &contract.messages {
+        let holder = &message.name.wire;
+        let mut attributes = [type_attributes, message_attributes].into_iter();
+        if attributes.any(|settings| has_attribute(settings, holder, "non_exhaustive")) {
+            continue;
+        }
+
+        let fields = message.fields.iter().filter(|field| field.oneof.is_none());
+        let fields = fields.map(|field| (&field.name, field.deprecated));
+        let oneofs = message.oneofs.iter().map(|oneof| (&oneof.name, false));
+        let fields = fields.chain(oneofs).map(|(name, has_option)| {
+            let path = format!("{holder}.{}", name.wire);
+            let is_deprecated = has_option || has_attribute(field_attributes, &path, "deprecated");
+            FieldOutline { name: name.rust.clone(), ty: String::new(), is_deprecated }
+        });
+        outline
+            .types
+            .insert(rust_type::message(&message.name), TypeOutline::Struct(fields.collect()));
+    }
+}
+
+/// Returns true if the user's settings give an item the attribute with this name.
+fn has_attribute(settings: &[PathSetting], item: &str, name: &str) -> bool {
+    settings
+        .iter()
+        .any(|one| path_matches(&one.path, item) && one.value.contains(&format!("#[{name}")))
 }
 
 /// Returns prost's code for each package.

@@ -58,7 +58,7 @@ pub struct Input<'a> {
     pub options: &'a Options,
 }
 
-/// Returns all generated files of a contract, sorted by path, and the traits in them. Files that
+/// Returns all generated files of a contract, sorted by path, and their outline. Files that
 /// cannot be generated are reported.
 pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> (Vec<File>, Outline) {
     let mut outline = Outline::default();
@@ -72,6 +72,7 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> (Vec<File>, Outl
     let mut files = vec![descriptors::descriptors_file(input, set.clone()), json::json_file(input)];
     files.extend(validation::validation_file(input, &set));
     files.extend(messages::message_files(input, set, diagnostics));
+    messages::add_structs(input.contract, &mut outline);
     files.extend(redacted::redacted_file(input));
     files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
     files.extend(standard::problem_file(input));

@@ -4,6 +4,7 @@ use counterpart_model::{Scheme, SchemeKind};
 
 use super::fields::field_name;
 use super::{has_scopes, own_name};
+use crate::context::outline::{FieldOutline, TypeOutline};
 use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -14,6 +15,9 @@ pub(super) fn print_credentials(scope: &mut Scope<'_>, sheet: &mut Sheet) {
 
     sheet.blank();
     sheet.record_name("self", &credentials);
+    let names = scope.contract.schemes.iter().map(|scheme| scheme.name.rust.clone());
+    let fields = names.map(|name| FieldOutline { name, ..FieldOutline::default() });
+    sheet.record_type(&credentials, TypeOutline::Struct(fields.collect()));
     template!(
         sheet,
         "

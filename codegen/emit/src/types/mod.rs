@@ -35,6 +35,7 @@ use counterpart_model::{
 use crate::arrange::lists_strings;
 use crate::context::features::{Features, Grouping, print_groups};
 use crate::context::layout::Modules;
+use crate::context::outline::Outline;
 use crate::context::scope::Scope;
 use crate::options::{Enums, File};
 use crate::print::Sheet;
@@ -54,7 +55,11 @@ const MOST_ENTRIES: usize = 1_000;
 
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names
 /// no type.
-pub(crate) fn type_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
+pub(crate) fn type_files(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    outline: &mut Outline,
+) -> Vec<File> {
     let definitions: Vec<&Definition> =
         contract.types.iter().map(|(_, definition)| definition).collect();
     if definitions.is_empty() {
@@ -63,12 +68,13 @@ pub(crate) fn type_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File
 
     let scope = Scope::within_types(contract);
     if let Some(features) = modules.features {
-        return grouped_files(&scope, modules, features);
+        return grouped_files(&scope, modules, features, outline);
     }
     if definitions.iter().map(|definition| entries(definition)).sum::<usize>() > MOST_ENTRIES {
-        return split_files(&scope, modules, &definitions);
+        return split_files(&scope, modules, &definitions, outline);
     }
-    vec![File { path: "types.rs".to_owned(), text: file_text(&scope, modules, &definitions) }]
+    let text = file_text(&scope, modules, &definitions, outline);
+    vec![File { path: "types.rs".to_owned(), text }]
 }
 
 /// The length of a declaration: one for the type, and one for each property or variant.
@@ -87,7 +93,12 @@ fn file_docs(contract: &Contract, modules: &Modules<'_>) -> Paragraphs {
         .and_line(modules.header)
 }
 
-fn file_text(module: &Scope<'_>, modules: &Modules<'_>, definitions: &[&Definition]) -> String {
+fn file_text(
+    module: &Scope<'_>,
+    modules: &Modules<'_>,
+    definitions: &[&Definition],
+    outline: &mut Outline,
+) -> String {
     let mut scope = module.for_another_file();
     scope.sides = modules.options.sides;
     scope.is_sdk = modules.options.is_sdk;
@@ -102,6 +113,7 @@ fn file_text(module: &Scope<'_>, modules: &Modules<'_>, definitions: &[&Definiti
         print_definitions(&clashing, modules, &mut scope, &mut sheet);
         sheet.close("}");
     }
+    outline.add_types("types", &mut sheet);
 
     let own: BTreeSet<&str> =
         definitions.iter().map(|definition| definition.name.rust.as_str()).collect();
@@ -171,7 +183,12 @@ pub(crate) fn is_alias(definition: &Definition) -> bool {
 
 /// A file for each first letter, or several if there are many types. Within a file types are in the
 /// order of the contract, so that a new type moves few others.
-fn split_files(scope: &Scope<'_>, modules: &Modules<'_>, definitions: &[&Definition]) -> Vec<File> {
+fn split_files(
+    scope: &Scope<'_>,
+    modules: &Modules<'_>,
+    definitions: &[&Definition],
+    outline: &mut Outline,
+) -> Vec<File> {
     let mut parts: BTreeMap<String, Vec<&Definition>> = BTreeMap::new();
     // The last module of each letter: its number, and the entries in it.
     let mut filled: BTreeMap<String, (usize, usize)> = BTreeMap::new();
@@ -193,13 +210,18 @@ fn split_files(scope: &Scope<'_>, modules: &Modules<'_>, definitions: &[&Definit
     let root = File { path: "types.rs".to_owned(), text: sheet.finish() };
     let files = parts.iter().map(|(module, definitions)| File {
         path: format!("types/{module}.rs"),
-        text: file_text(scope, modules, definitions),
+        text: file_text(scope, modules, definitions, outline),
     });
     std::iter::once(root).chain(files).collect()
 }
 
 /// A file for the types that the same features enable, or several if there are many.
-fn grouped_files(scope: &Scope<'_>, modules: &Modules<'_>, features: &Features) -> Vec<File> {
+fn grouped_files(
+    scope: &Scope<'_>,
+    modules: &Modules<'_>,
+    features: &Features,
+    outline: &mut Outline,
+) -> Vec<File> {
     let contract = scope.contract;
     let grouping: Grouping<&Definition> =
         Grouping { most: MOST_ENTRIES, size: |one| entries(one), name: |one| &one.name.rust };
@@ -213,7 +235,7 @@ fn grouped_files(scope: &Scope<'_>, modules: &Modules<'_>, features: &Features) 
 
     let files = groups.iter().map(|group| File {
         path: format!("types/{}.rs", group.module),
-        text: file_text(scope, modules, &group.items),
+        text: file_text(scope, modules, &group.items, outline),
     });
     std::iter::once(root).chain(files).collect()
 }

@@ -4,6 +4,7 @@ use counterpart_model::{Assertion, Definition, Format, OwnType, Shape, Tuple, Ty
 
 use super::decoding::{decode_rest, decode_value};
 use super::{assertion, definition_docs};
+use crate::context::outline::TypeOutline;
 use crate::context::scope::Scope;
 use crate::custom_types::{Declared, shows_secret};
 use crate::print::Sheet;
@@ -83,6 +84,7 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
     }
     Declaration {
         keyword: "tuple",
+        struct_name: Some(definition.name.rust.clone()),
         docs: definition_docs(definition, scope),
         head: format!("pub struct {}, {end}", definition.name.rust),
         rules,
@@ -95,6 +97,9 @@ pub(crate) fn print_alias(definition: &Definition, scope: &mut Scope<'_>, sheet:
     let Shape::Alias(ty) = &definition.shape else { return };
     let target =
         definition.choices.own.as_ref().map_or_else(|| scope.ty(ty), |own| own.path.clone());
+    if matches!(ty, Type::Named(_)) {
+        sheet.record_type(&definition.name.rust, TypeOutline::Alias(format!("types::{target}")));
+    }
     sheet.blank();
     sheet.docs(&definition_docs(definition, scope));
     sheet.code(format!("pub type {} = {target};", definition.name.rust));

@@ -67,6 +67,7 @@ pub(crate) fn declare_object(
     let constructor = building::constructor(&entries, fields, |_| ());
     Declaration {
         keyword: "object",
+        struct_name: Some(definition.name.rust.clone()),
         docs: definition_docs(definition, scope),
         attributes: scope.non_exhaustive().into_iter().collect(),
         head,

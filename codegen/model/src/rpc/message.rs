@@ -46,6 +46,7 @@ pub struct Field {
     pub opaque: bool,
     /// The declarations next to the proto demand a value in requests.
     pub required: bool,
+    pub deprecated: bool,
     /// The default value of proto2, as it is written.
     pub default: Option<String>,
     /// prost puts the value into a `Box`, because it can contain the message that has the field.

@@ -29,6 +29,14 @@ pub struct MessageRules {
     pub expressions: Vec<Expression>,
 }
 
+impl MessageRules {
+    /// Returns the CEL rules of the message and of its fields.
+    pub fn all_expressions(&self) -> impl Iterator<Item = &Expression> {
+        let values = self.fields.values().flat_map(|one| [&one.value, &one.keys, &one.elements]);
+        self.expressions.iter().chain(values.flat_map(|rules| &rules.expressions))
+    }
+}
+
 /// `(buf.validate.message).oneof`: at most one of the fields is set.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExclusiveFields {

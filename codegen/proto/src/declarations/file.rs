@@ -1,9 +1,9 @@
 //! The format of a file with declarations.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use counterpart_diagnostic::{Diagnostic, SourceId, Span, codes};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::compile::DeclarationFile;
@@ -11,9 +11,10 @@ use crate::compile::DeclarationFile;
 /// A string with its position.
 pub(super) type Text = Spanned<String>;
 
-#[derive(Default, Deserialize)]
+#[derive(Default, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Content {
+    #[serde(skip_serializing)]
     pub(super) version: Option<Text>,
     #[serde(default)]
     pub(super) errors: BTreeMap<Text, ErrorEntry>,
@@ -25,7 +26,7 @@ pub(super) struct Content {
     pub(super) fields: BTreeMap<Text, FieldEntry>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields, expecting = "a table such as `{ status = \"NOT_FOUND\" }`")]
 pub(super) struct ErrorEntry {
     pub(super) status: Text,
@@ -33,16 +34,17 @@ pub(super) struct ErrorEntry {
     pub(super) domain: Option<Text>,
     pub(super) detail: Option<Text>,
     pub(super) message: Option<Text>,
+    #[serde(skip_serializing)]
     pub(super) description: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields, expecting = "a table such as `{ errors = [\"NotFound\"] }`")]
 pub(super) struct ErrorList {
     pub(super) errors: Vec<Text>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields, expecting = "a table such as `{ errors = [\"NotFound\"] }`")]
 pub(super) struct MethodEntry {
     /// Without a list, the method has the errors of its service, or else every status.
@@ -50,13 +52,13 @@ pub(super) struct MethodEntry {
     pub(super) validation: Option<ValidationEntry>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum ValidationEntry {
     Handler,
 }
 
-#[derive(Debug, Clone, Copy, Default, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, default, expecting = "a table such as `{ secret = true }`")]
 pub(crate) struct FieldEntry {
     pub(crate) secret: bool,
@@ -87,6 +89,18 @@ impl Parsed {
     pub(super) fn span(&self, text: &Text) -> Span {
         span(self.source, text.span())
     }
+}
+
+/// Returns the `declarations` of a [stored](crate::stored) contract, as TOML. They only have the
+/// fields of `messages`.
+pub(crate) fn stored(files: &[DeclarationFile], messages: &HashSet<&str>) -> String {
+    let is_used = |field: &str| field.rsplit_once('.').is_some_and(|(ty, _)| messages.contains(ty));
+    let mut contents = Vec::new();
+    for Parsed { mut content, .. } in files.iter().flat_map(Parsed::new) {
+        content.fields.retain(|name, _| is_used(name.get_ref()));
+        contents.push(content);
+    }
+    toml::to_string(&BTreeMap::from([("declarations", contents)])).expect("they came from TOML")
 }
 
 fn malformed(file: &DeclarationFile, error: &toml::de::Error) -> Diagnostic {

@@ -28,6 +28,7 @@ use prost_reflect::{
 };
 
 pub(crate) use self::errors::{Detail, ErrorDefinition};
+pub(crate) use self::file::stored;
 use self::file::{FieldEntry, MethodEntry, Parsed, Text, ValidationEntry};
 use crate::compile::Compiled;
 

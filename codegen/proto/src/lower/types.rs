@@ -115,6 +115,7 @@ fn lower_field(
         secret: option.secret || declared.secret || flag(&field.options(), "debug_redact"),
         opaque: option.opaque,
         required: declared.required,
+        deprecated: flag(&field.options(), "deprecated"),
         default: field.field_descriptor_proto().default_value.clone(),
         boxed: lowering.cycles.is_recursive(field),
         docs: places.docs(field.path()),

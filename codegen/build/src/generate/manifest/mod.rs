@@ -12,6 +12,7 @@ pub(crate) mod text;
 use std::collections::BTreeSet;
 
 use counterpart_emit::File;
+use counterpart_proto::stored;
 use toml::Value;
 
 use self::publishing_notes::publishing_notes;
@@ -78,7 +79,8 @@ fn can_be_published(manifest: &toml::Table) -> bool {
 /// their local paths, overlays, and the document, which may be large or confidential.
 fn packaged_paths(generated: &[File]) -> Vec<String> {
     let outermost = generated.iter().filter_map(|file| file.path.split('/').next());
-    let needed = outermost.filter(|name| !matches!(*name, "Cargo.toml" | "openapi.json"));
+    let needed =
+        outermost.filter(|name| !matches!(*name, "Cargo.toml" | "openapi.json" | stored::FILE));
     let mut names: BTreeSet<&str> = needed.collect();
     names.extend(OWN_FILES);
     names.into_iter().map(|name| format!("/{name}")).collect()

@@ -94,7 +94,7 @@ fn the_compiler_is_not_trusted_with_a_custom_type() {
     );
 }
 
-fn add_options(folder: &Path, options: &str) {
+pub(super) fn add_options(folder: &Path, options: &str) {
     let file = folder.join("api/counterpart.toml");
     let text = fs::read_to_string(&file).unwrap();
     fs::write(file, text + options).unwrap();

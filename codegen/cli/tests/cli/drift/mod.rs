@@ -6,6 +6,7 @@
 mod foreign_types;
 mod replace;
 mod repositories;
+mod stored_protos;
 mod validation;
 mod workflow;
 
@@ -92,8 +93,9 @@ fn a_damaged_copy_is_reported() {
     for (index, (contract, copy, line, inserted)) in [
         ("openapi.yaml", "openapi.json", "  \"paths\"", "<<<<<<< HEAD\n"),
         ("openapi.yaml", "openapi.json", "  \"paths\"", "]"),
-        ("shop.proto", "src/descriptors.rs", "    Message(", "<<<<<<< HEAD\n"),
-        ("shop.proto", "src/descriptors.rs", "    Message(", "]"),
+        ("shop.proto", "compiled-protos.toml", "[entries]", "<<<<<<< HEAD\n"),
+        ("shop.proto", "compiled-protos.toml", "[entries]", "]"),
+        ("shop.proto", "compiled-protos.toml", "Order", "Long"),
     ]
     .into_iter()
     .enumerate()
@@ -109,13 +111,14 @@ fn a_damaged_copy_is_reported() {
 
 #[test]
 fn a_deleted_copy_is_reported_unless_the_crate_never_had_one() {
-    for (contract, copy) in [("openapi.yaml", "openapi.json"), ("shop.proto", "src/descriptors.rs")]
+    for (contract, copy) in
+        [("openapi.yaml", "openapi.json"), ("shop.proto", "compiled-protos.toml")]
     {
         let folder = project(&format!("deleted-{contract}"), &[contract]);
         fs::remove_file(folder.join("api").join(copy)).unwrap();
 
         let note = notes(&folder, &[]).replace('\\', "/");
-        assert!(note.contains(&format!("compared, because `api/{copy}` is missing;")), "{note}");
+        assert!(note.contains(&format!("compared, because `api/{copy}` is missing")), "{note}");
         assert_eq!(notes(&folder, &[]), "");
     }
 

@@ -263,6 +263,7 @@ impl<'c> Builder<'c, '_> {
             required,
             default,
             boxed: _,
+            deprecated: _,
             name: _,
             variant: _,
             docs: _,

@@ -37,7 +37,10 @@ const ROWS: &[Row] = &[
     Row {
         name: "an added error",
         edits: &[("\"NotFound\", ", "\"NotFound\", \"Aborted\", ")],
-        server: &[Nothing, Listed("Open: error `Aborted` was added; handlers don't return it yet")],
+        server: &[
+            Nothing,
+            Listed("Open` can now fail with `Aborted`; handlers don't return it yet"),
+        ],
         client: &[
             Code("E0004", "OpenError::Aborted(_)", "fn coins"),
             Code("E0004", "DocumentedError::Aborted(_)", "fn http_status"),
@@ -51,7 +54,7 @@ const ROWS: &[Row] = &[
         )],
         server: &[
             Nothing,
-            Listed("Lock: it can now only fail with declared errors; any other `Status`"),
+            Listed("Lock` can now only fail with declared errors; any other `Status`"),
         ],
         client: &[Code("E0004", "DocumentedError::Aborted(_)", "fn http_status")],
     },
@@ -64,7 +67,7 @@ const ROWS: &[Row] = &[
         server: &[
             Code("E0277", "PermissionDenied", "fn open"),
             Listed(
-                "Open: error `PermissionDenied` was removed; a `Status` for it now becomes `INTERNAL`",
+                "Open` can no longer fail with `PermissionDenied`; a `Status` for it now becomes `INTERNAL`",
             ),
         ],
         client: &[Code("E0599", "PermissionDenied", "fn coins")],
@@ -96,29 +99,26 @@ const ROWS: &[Row] = &[
             "[methods.",
             "[methods.\"vault.Vault/Lock\"]\nerrors = [\"PermissionDenied\"]\n[methods.",
         )],
-        server: &[Listed("Lock: it can now only fail with declared errors")],
-        client: &[
-            Nothing,
-            Listed("Lock: it can now only fail with declared errors; check how `?`"),
-        ],
+        server: &[Listed("Lock` can now only fail with declared errors")],
+        client: &[Nothing, Listed("Lock` can now only fail with declared errors; check how `?`")],
     },
     Row {
         name: "a first list of errors that's empty",
         edits: &[("[methods.", "[methods.\"vault.Vault/Lock\"]\nerrors = []\n[methods.")],
         server: &[Listed("any other `Status` now becomes `INTERNAL`")],
-        client: &[Listed("Lock: it can now only fail with declared errors")],
+        client: &[Listed("Lock` can now only fail with declared errors")],
     },
     Row {
         name: "a removed list of errors",
         edits: &[("Open\"]\nerrors", "Lock\"]\nerrors")],
-        server: &[Listed("Open: it no longer declares its errors; a `Status` that used to become")],
-        client: &[Listed("Open: it no longer declares its errors; check how `?`")],
+        server: &[Listed("Open` can now fail with any status; a `Status` that used to become")],
+        client: &[Listed("Open` can now fail with any status; check how `?`")],
     },
     Row {
         name: "an error with another reason",
         edits: &[("NO_CHEST", "NO_KEY")],
-        server: &[Listed("error `NotFound` is sent with another status")],
-        client: &[Listed("error `NotFound` is sent with another status")],
+        server: &[Listed("Open: error `NotFound`: reason changed from `NO_CHEST`")],
+        client: &[Listed("Open: error `NotFound`: reason changed from `NO_CHEST`")],
     },
     Row {
         name: "an added request field",
@@ -180,8 +180,8 @@ const ROWS: &[Row] = &[
     Row {
         name: "a field that becomes required",
         edits: &[("[methods.", "[fields.\"vault.Key.id\"]\nrequired = true\n[methods.")],
-        server: &[Listed("the validation of `vault.Key` changed for `id`")],
-        client: &[Listed("the validation of `vault.Key` changed for `id`")],
+        server: &[Listed("field `vault.Key.id`: rule `")],
+        client: &[Listed("field `vault.Key.id`: rule `")],
     },
     Row {
         name: "a rule that JSON Schema can't express",
@@ -189,8 +189,8 @@ const ROWS: &[Row] = &[
             ("package vault;", "package vault;\nimport \"buf/validate/validate.proto\";"),
             ("metal = 2;", "metal = 2 [(buf.validate.field).enum.defined_only = true];"),
         ],
-        server: &[Listed("the validation of `vault.Chest` changed for `metal`")],
-        client: &[Listed("the validation of `vault.Chest` changed for `metal`")],
+        server: &[Listed("field `vault.Chest.metal`: rule `defined_only")],
+        client: &[Listed("field `vault.Chest.metal`: rule `defined_only")],
     },
     Row {
         name: "an added enum value",
@@ -234,8 +234,8 @@ const ROWS: &[Row] = &[
                 "returns (Chest) { option (google.api.http) = { get: \"/chests/{id}\" }; }",
             ),
         ],
-        server: &[Listed("to `/chests/{id}`")],
-        client: &[Listed("to `/chests/{id}`")],
+        server: &[Listed("route `POST /vault.Vault/Open, body: *` was removed; check links")],
+        client: &[Listed("route `GET /chests/{id}` was added")],
     },
 ];
 

@@ -1,7 +1,12 @@
-//! Finds the value that an operation takes in its path, if that is not the one for the `GET`.
+//! Finds out which of a resource's values an operation takes in its path.
 //!
-//! `DELETE /teams/{team}` may take the name of a team that is read by its id. If an operation does
-//! not find a resource, it is tried with the other values, and gets a [`PathKey`].
+//! A run addresses each resource by the value that its `GET` takes, but `DELETE /teams/{team}` may
+//! want the name of a team that's read by its ID. So if an operation doesn't find a resource, the
+//! request is resent with each other identifying value. The [`PathKey`] that works is remembered
+//! for the operation's later requests.
+//!
+//! The ID normally goes first. But `DELETE /teams/3` could remove someone else's team that's named
+//! `3`, so if that's possible, the ID is only sent after the names have failed.
 
 use counterpart_model::Method;
 use counterpart_values::resources::{Address, find};
@@ -12,6 +17,24 @@ use crate::campaign::probe::{Exchange, Probe};
 use crate::operation_index::OperationIndex;
 use crate::resources::State;
 
+/// The keys to send a request with, in order.
+struct Plan {
+    attempts: Vec<(Attempt, Option<PathKey>)>,
+    /// The status of a `GET` with the resource's name, if one was sent.
+    status_by_name: Option<u16>,
+}
+
+/// Why a key is tried.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Attempt {
+    /// It's a name, and it isn't safe to send the ID yet.
+    BeforeId,
+    /// The operation has used it so far. Without a key, that's the value that the `GET` takes.
+    Usual,
+    /// The usual key didn't find the resource.
+    Fallback,
+}
+
 /// A resource before its removal.
 struct Snapshot {
     address: Address,
@@ -20,63 +43,77 @@ struct Snapshot {
     own: Vec<Address>,
 }
 
+impl Plan {
+    /// Returns true if a response may mean that the server expected another key.
+    fn is_miss(&self, exchange: &Exchange) -> bool {
+        // Some servers fail when they can't parse an ID. Their `GET` then fails in the same way.
+        let status = exchange.response.status;
+        let is_parse_failure = status >= 500 && self.status_by_name == Some(status);
+        exchange.is_absent() || exchange.is_refused || is_parse_failure
+    }
+}
+
 impl<'c> Session<'c> {
-    /// Sends a request. If it fails, it is sent with the other identifying values of the resource
-    /// in its path, and the operation keeps the key with which it finds the resource.
+    /// Sends a request with each key until one finds the resource, and keeps that key for the
+    /// operation. If none does, returns the failure with the usual key.
     pub(crate) fn send_with_any_path_key(
         &mut self,
         at: OperationIndex,
         probe: &Probe<'c>,
     ) -> Option<Exchange> {
-        let former = self.known.operations[at].path_key.clone();
-        let mut others = self.known.other_path_keys(&probe.draft);
-        others.retain(|key| Some(key) != former.as_ref());
-
-        // If the `GET` takes the name as well as the id, it has shown which one the server prefers
-        // for this number.
-        let is_unclear = former.is_none() && self.known.may_misread_id(at, &probe.draft);
-        let by_name = others.first().filter(|_| is_unclear);
-        let status_by_name = by_name.and_then(|key| self.peek_as(probe, key));
-        self.known.operations[at].takes_ids |= status_by_name.is_some_and(|status| status < 300);
+        let plan = self.plan_path_keys(at, probe);
+        let usual_key = self.known.operations[at].path_key.clone();
         let took_ids = self.known.operations[at].takes_ids;
 
-        // An id that may be the name of another resource is only sent after the names have failed.
-        let is_still_unclear = is_unclear && self.known.may_misread_id(at, &probe.draft);
-        let usual = if is_still_unclear { others.len() } else { 0 };
-        let mut keys: Vec<Option<PathKey>> = others.into_iter().map(Some).collect();
-        keys.insert(usual, former.clone());
-
-        // Some servers fail when they cannot parse an id.
-        let is_miss = |exchange: &Exchange| {
-            let status = exchange.response.status;
-            exchange.is_absent()
-                || exchange.is_refused
-                || (status >= 500 && status_by_name == Some(status))
-        };
         let mut failure = None;
-        for (index, key) in keys.into_iter().enumerate() {
-            self.known.operations[at].path_key = key;
-            let before = if index < usual { self.removed_by(probe) } else { None };
+        for (attempt, key) in &plan.attempts {
+            // `send` takes the key from here, and checks that the path is safe with it.
+            self.known.operations[at].path_key.clone_from(key);
+            let before = if *attempt == Attempt::BeforeId { self.removed_by(probe) } else { None };
             let Some(exchange) = self.send(at, probe) else { break };
-            if !is_miss(&exchange)
-                && !before.is_some_and(|before| self.restore_if_unchanged(before, &exchange))
-            {
-                return Some(exchange);
-            }
 
-            if index == usual {
-                failure = Some(exchange);
-            } else {
-                self.known.operations[at].takes_ids = true;
+            let is_miss = plan.is_miss(&exchange)
+                || before.is_some_and(|before| self.restore_if_unchanged(before, &exchange));
+            match attempt {
+                _ if !is_miss => return Some(exchange),
+                Attempt::Usual => failure = Some(exchange),
+                // A server that doesn't find a resource by its name won't read an ID as a name.
+                Attempt::BeforeId | Attempt::Fallback => self.known.operations[at].takes_ids = true,
             }
         }
 
-        // If the id is refused too, the reason may be the rest of the request.
+        let facts = &mut self.known.operations[at];
+        facts.path_key = usual_key;
+        // If the ID is refused too, the names may have failed because of the rest of the request.
         if failure.as_ref().is_some_and(|exchange| exchange.is_refused) {
-            self.known.operations[at].takes_ids = took_ids;
+            facts.takes_ids = took_ids;
         }
-        self.known.operations[at].path_key = former;
         failure
+    }
+
+    /// Orders the keys for a request. If its ID could be misread, this first reads the resource by
+    /// its name.
+    fn plan_path_keys(&mut self, at: OperationIndex, probe: &Probe<'c>) -> Plan {
+        let usual = self.known.operations[at].path_key.clone();
+        let mut others = self.known.other_path_keys(&probe.draft);
+        others.retain(|key| Some(key) != usual.as_ref());
+        let is_id_unsafe =
+            |session: &Self| usual.is_none() && session.known.may_misread_id(at, &probe.draft);
+
+        // If the `GET` takes the name as well as the ID, it has shown that the server reads this
+        // number as an ID.
+        let name = others.first().filter(|_| is_id_unsafe(self));
+        let status_by_name = name.and_then(|key| self.peek_as(probe, key));
+        self.known.operations[at].takes_ids |= status_by_name.is_some_and(|status| status < 300);
+
+        let (attempt, usual_position) = if is_id_unsafe(self) {
+            (Attempt::BeforeId, others.len())
+        } else {
+            (Attempt::Fallback, 0)
+        };
+        let mut attempts: Vec<_> = others.into_iter().map(|key| (attempt, Some(key))).collect();
+        attempts.insert(usual_position, (Attempt::Usual, usual));
+        Plan { attempts, status_by_name }
     }
 
     /// The status of a `GET` for the resource of a request, with the value of another key.
@@ -99,8 +136,8 @@ impl<'c> Session<'c> {
         Some(Snapshot { address, body, own })
     }
 
-    /// Many servers confirm the removal of anything that they do not find. Returns true if this one
-    /// has done so.
+    /// Many servers confirm the removal of anything that they don't find. If this one has, marks the
+    /// resources as the run's own again, and returns true.
     fn restore_if_unchanged(&mut self, before: Snapshot, removal: &Exchange) -> bool {
         let is_unchanged = matches!(removal.response.status, 200 | 204)
             && self

@@ -155,8 +155,8 @@ fn file_lines(encoded: &[u8]) -> String {
 fn used_definitions(contract: &Contract) -> HashSet<&str> {
     let messages = contract.messages.iter().chain(&contract.rules.extern_messages);
     let mut names: HashSet<&str> = messages.map(|message| &*message.name.wire).collect();
-    names.extend(contract.standard_services.iter().map(|service| &*service.name.wire));
-    for service in &contract.services {
+    names.extend(contract.services.iter().map(|service| &*service.name.wire));
+    for service in &contract.strict_services {
         names.extend([&*service.name.wire, &service.problems.code_enum.wire]);
     }
     for rule in contract.rules.messages.values().flat_map(MessageRules::all_expressions) {

@@ -112,7 +112,7 @@ fn grpc_operations(contract: &rpc::Contract) -> Vec<Operation> {
         rejections: Vec::new(),
     };
     let mut operations = Vec::new();
-    for service in &contract.standard_services {
+    for service in &contract.services {
         for method in &service.methods {
             let errors =
                 method.errors.iter().flatten().filter_map(|index| contract.errors.get(*index));
@@ -120,7 +120,7 @@ fn grpc_operations(contract: &rpc::Contract) -> Vec<Operation> {
             operations.push(operation(&service.name.wire, &method.name.wire, names));
         }
     }
-    for service in &contract.services {
+    for service in &contract.strict_services {
         for method in &service.methods {
             let names: Vec<String> =
                 service.codes(method).map(|code| code.name.wire.clone()).collect();

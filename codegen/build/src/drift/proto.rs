@@ -78,7 +78,8 @@ fn refine(change: &mut Change, contract: &Contract) {
 
 fn narrower_rule(change: &Change, contract: &Contract) -> &'static Rule {
     // A strict service's handlers can only return an error by its name.
-    let is_strict = contract.services.iter().any(|one| one.name.wire == change.context.parent);
+    let is_strict =
+        contract.strict_services.iter().any(|one| one.name.wire == change.context.parent);
     match (change.rule.id, values(change)) {
         ("field-renamed", Some((old, new))) if snake(old) == snake(new) => &RESPELLED,
         ("streaming-changed", Some(("response", "true"))) => &RESPONSE_STREAMED,

@@ -142,7 +142,7 @@ fn summary(settings: &Settings, reading: &Reading) -> Option<String> {
             let contract = protos.contract();
             let messages = count(contract.messages.len(), "message");
             let methods = count(contract.method_count(), "method");
-            match contract.services.len() + contract.standard_services.len() {
+            match contract.strict_services.len() + contract.services.len() {
                 0 => format!("{messages} and no services"),
                 services => {
                     format!("{} with {methods}, and {messages}", count(services, "service"))

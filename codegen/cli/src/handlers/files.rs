@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_build::Generation;
 use counterpart_build::write::File;
 use counterpart_emit::identifier;
-use counterpart_model::rpc::StandardService;
+use counterpart_model::rpc;
 use itertools::Itertools;
 
 use super::declared::{Api, Place, Trait};
@@ -25,7 +25,7 @@ pub(crate) fn new_files(generation: &Generation, service: &Service) -> Vec<File>
 
 /// `src/handlers.rs`, and a file for each of these services of gRPC.
 pub(crate) fn new_grpc_files(
-    services: &[&StandardService],
+    services: &[&rpc::Service],
     generation: &Generation,
     api: &str,
 ) -> Vec<File> {

@@ -1,7 +1,7 @@
 //! The code of a new gRPC service.
 
 use counterpart_build::Generation;
-use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
+use counterpart_model::rpc::{self, Contract, Input, Method, Output};
 
 use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator};
 use crate::handlers;
@@ -70,7 +70,7 @@ pub(super) fn code(
 ) -> Option<Code> {
     let services = served(contract)?;
     let api = project.library();
-    let route = |service: &&StandardService| {
+    let route = |service: &&rpc::Service| {
         format!(".add_service({api}::{}::service(app.clone()))", service.name.rust)
     };
     let routes: Vec<String> = services.iter().map(route).collect();
@@ -105,14 +105,14 @@ pub(super) fn code(
 
 /// Returns true if a project should serve REST: a method has an explicit route.
 pub(crate) fn serves_rest(contract: &Contract) -> bool {
-    let has_routes = |service: &StandardService| {
+    let has_routes = |service: &rpc::Service| {
         service.methods.iter().any(|method| has_explicit_route(&service.name.wire, method))
     };
-    contract.standard_services.iter().any(has_routes)
+    contract.services.iter().any(has_routes)
 }
 
 /// Returns true if a method has a route other than its default, `/package.Service/Method`.
-pub(crate) fn has_explicit_route(service: &str, method: &StandardMethod) -> bool {
+pub(crate) fn has_explicit_route(service: &str, method: &Method) -> bool {
     let default = format!("/{service}/{}", method.name.wire);
     method.bindings.iter().any(|binding| binding.template != default)
 }
@@ -126,22 +126,21 @@ fn rest_parts() -> [(&'static str, String); 2] {
 
 /// The services to implement. Returns `None` if there are none, or if one is strict, since no
 /// template serves those.
-fn served(contract: &Contract) -> Option<Vec<&StandardService>> {
-    let is_own = |service: &&StandardService| !PROVIDED.contains(&service.name.wire.as_str());
-    let services: Vec<&StandardService> =
-        contract.standard_services.iter().filter(is_own).collect();
-    (contract.services.is_empty() && !services.is_empty()).then_some(services)
+fn served(contract: &Contract) -> Option<Vec<&rpc::Service>> {
+    let is_own = |service: &&rpc::Service| !PROVIDED.contains(&service.name.wire.as_str());
+    let services: Vec<&rpc::Service> = contract.services.iter().filter(is_own).collect();
+    (contract.strict_services.is_empty() && !services.is_empty()).then_some(services)
 }
 
 /// The full name of a method, for the README's example declarations.
-fn first_method(services: &[&StandardService]) -> Option<String> {
+fn first_method(services: &[&rpc::Service]) -> Option<String> {
     services.iter().find_map(|service| {
         Some(format!("{}/{}", service.name.wire, service.methods.first()?.name.wire))
     })
 }
 
 /// A call with an empty request, if the method is simple enough for a first test.
-fn call(method: &StandardMethod, api: &str) -> Option<String> {
+fn call(method: &Method, api: &str) -> Option<String> {
     let (Input::One(message), Output::One(_), false) =
         (&method.input, &method.output, method.deprecated)
     else {

@@ -44,8 +44,8 @@ impl Versioned for rpc::Contract {
     }
 
     fn services(&self) -> Vec<&str> {
-        let standard = self.standard_services.iter().map(|service| &service.name);
-        self.services
+        let standard = self.services.iter().map(|service| &service.name);
+        self.strict_services
             .iter()
             .map(|service| &service.name)
             .chain(standard)

@@ -1,14 +1,14 @@
 //! The `descriptors` module: the compiled protos for server reflection, the REST routes, and the
 //! guarded fields.
 
-use counterpart_model::rpc::{HttpBinding, StandardService};
+use counterpart_model::rpc::{HttpBinding, Service};
 use prost_types::FileDescriptorSet;
 
 use super::Input;
 use super::descriptor_set::print_descriptor_set;
 use super::field_guards::{has_field_guards, print_field_guards};
 use super::folder::{file, has_only_strict_services, sheet};
-use super::standard::path_literal;
+use super::service::path_literal;
 use crate::options::{File, Layout};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -35,7 +35,7 @@ pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File
     if lists_services(input) {
         print_services(input, &mut sheet);
     }
-    if !input.contract.standard_services.is_empty() || !input.contract.services.is_empty() {
+    if !input.contract.services.is_empty() || !input.contract.strict_services.is_empty() {
         print_message_sizes(&mut sheet);
     }
     if has_field_guards(input) {
@@ -57,7 +57,7 @@ fn print_message_sizes(sheet: &mut Sheet) {
 }
 
 pub(super) fn serves_rest(input: Input<'_>) -> bool {
-    input.options.sides.server() && !input.contract.standard_services.is_empty()
+    input.options.sides.server() && !input.contract.services.is_empty()
 }
 
 /// Returns true if `SERVICE_CONSTRUCTORS` is generated. Only crates have it, because included code
@@ -75,16 +75,16 @@ fn print_services(input: Input<'_>, sheet: &mut Sheet) {
         "
         /// Each service's full name, and the path of the function in this crate that creates it.
         pub const SERVICE_CONSTRUCTORS: &[(&str, &str)] = &[
-            {standard_services}
+            {services}
             {strict_services}
         ];
         ",
-        standard_services => for service in &input.contract.standard_services {
+        services => for service in &input.contract.services {
             let name = string(&service.name.wire);
             let module = &service.name.rust;
             sheet.line(format!("({name}, \"{module}::service\"),"));
         },
-        strict_services => for service in &input.contract.services {
+        strict_services => for service in &input.contract.strict_services {
             let name = string(&service.name.wire);
             let module = &service.snake;
             sheet.line(format!("({name}, \"{module}::server::{module}\"),"));
@@ -108,14 +108,14 @@ fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
             {routes}
         }};
         ",
-        routes => for service in &input.contract.standard_services {
+        routes => for service in &input.contract.services {
             print_rest_routes(service, sheet);
         },
     );
 }
 
 /// Prints lines such as `"POST" "/v1/books" => "/shop.Shop/CreateBook" body "book",`.
-fn print_rest_routes(service: &StandardService, sheet: &mut Sheet) {
+fn print_rest_routes(service: &Service, sheet: &mut Sheet) {
     for method in &service.methods {
         let grpc_path = path_literal(service, method);
         for HttpBinding { http_method, template, body, response_body } in &method.bindings {

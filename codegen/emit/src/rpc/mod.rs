@@ -3,37 +3,28 @@
 //! prost generates the messages. This module generates a trait and a client for each service, and
 //! an error type for each method, mostly as calls to `counterpart-grpc` macros.
 //!
-//! - `standard` generates ordinary services.
-//! - `client`, `server`, `code`, `error`, `event`, `method` and `problem` each generate one module
-//!   of a strict service, which uses Counterpart's proto options. `transport` has tonic's client.
+//! - `service` generates an ordinary service, and `strict` one that uses Counterpart's options.
 //! - `messages` runs prost, with help from `aliases`, `comments` and `stand_ins`. `json`,
 //!   `redacted` and `validation` implement additional traits for its types.
 //! - `root`, `manifest`, `descriptors` and `field_guards` generate the rest of the crate.
 
 mod aliases;
-mod client;
-mod code;
 mod comments;
 mod descriptor_set;
 mod descriptors;
-mod error;
-mod event;
 mod field_guards;
 mod folder;
 mod json;
 mod manifest;
 mod messages;
-mod method;
 mod page;
-mod problem;
 mod redacted;
 mod root;
 mod rust_type;
-mod server;
+mod service;
 mod settings;
 mod stand_ins;
-mod standard;
-mod transport;
+mod strict;
 mod validation;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
@@ -41,7 +32,6 @@ use counterpart_model::rpc::Contract;
 use prost::Message;
 use prost_types::FileDescriptorSet;
 
-use self::folder::ServiceFolder;
 use crate::context::outline::Outline;
 use crate::options::{Evolution, File, Options};
 use crate::package::version::{self, Versioned};
@@ -74,18 +64,16 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> (Vec<File>, Outl
     files.extend(messages::message_files(input, set, diagnostics));
     messages::add_structs(input.contract, &mut outline);
     files.extend(redacted::redacted_file(input));
-    files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
-    files.extend(standard::problem_file(input));
-    for service in &input.contract.standard_services {
-        files.extend(standard::service_files(input, service, &mut outline));
+    files.extend(
+        (!input.contract.strict_services.is_empty()).then(|| strict::transport_file(input)),
+    );
+    files.extend(service::problem_file(input));
+    for service in &input.contract.services {
+        files.extend(service::service_files(input, service, &mut outline));
     }
     files.extend(input.options.evolution.as_ref().map(|evolution| version_file(input, evolution)));
-    for service in &input.contract.services {
-        files.extend(service_files(
-            input,
-            &ServiceFolder::new(input.contract, service),
-            &mut outline,
-        ));
+    for service in &input.contract.strict_services {
+        files.extend(strict::service_files(input, service, &mut outline));
     }
     files.extend(root::root_files(input));
     files.extend(manifest::manifest_file(input));
@@ -96,9 +84,9 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> (Vec<File>, Outl
 fn version_file(input: Input<'_>, evolution: &Evolution) -> File {
     let contract = input.contract;
     let mut sheet = folder::sheet(input, "Versions of the contract.");
-    let standard = contract.standard_services.iter().map(|service| service.version_trait.as_str());
+    let standard = contract.services.iter().map(|service| service.version_trait.as_str());
     let services = contract
-        .services
+        .strict_services
         .iter()
         .map(|service| service.name.rust.as_str())
         .chain(standard)
@@ -106,18 +94,4 @@ fn version_file(input: Input<'_>, evolution: &Evolution) -> File {
     let versioned = Versioned { name: &contract.name.wire, version: &contract.version, services };
     version::print_versions(&versioned, evolution, &mut sheet);
     folder::file(input, "version.rs", sheet)
-}
-
-fn service_files(input: Input<'_>, folder: &ServiceFolder<'_>, outline: &mut Outline) -> Vec<File> {
-    let sides = input.options.sides;
-    let mut files = vec![
-        code::code_file(input, folder),
-        method::method_file(input, folder),
-        problem::problem_file(input, folder),
-        error::error_file(input, folder),
-    ];
-    files.extend(event::event_file(input, folder));
-    files.extend(sides.server().then(|| server::server_file(input, folder, outline)));
-    files.extend(sides.client().then(|| client::client_file(input, folder)));
-    files
 }

@@ -1,6 +1,6 @@
 //! A Markdown page about a gRPC contract.
 
-use counterpart_model::rpc::{Contract, Input, Output, Service, StandardMethod, StandardService};
+use counterpart_model::rpc::{Contract, Input, Method, Output, Service, StrictService};
 
 use crate::inspect::page::{meaning, table};
 use crate::print::literal::joined;
@@ -9,7 +9,7 @@ use crate::print::literal::joined;
 pub fn page(contract: &Contract) -> String {
     let title = format!("# Contract `{}`", contract.name.wire);
     let mut lines = vec![title, String::new(), format!("Version {}.", contract.version.text)];
-    for service in &contract.services {
+    for service in &contract.strict_services {
         lines.extend([String::new(), format!("## Service `{}`", service.name.wire), String::new()]);
         if let Some(text) = &service.docs.description {
             lines.extend([text.clone(), String::new()]);
@@ -27,7 +27,7 @@ pub fn page(contract: &Contract) -> String {
         ]);
         lines.extend(["### Errors".to_owned(), String::new(), errors(service)]);
     }
-    for service in &contract.standard_services {
+    for service in &contract.services {
         lines.extend([String::new(), format!("## Service `{}`", service.name.wire), String::new()]);
         lines
             .extend(service.docs.description.iter().flat_map(|text| [text.clone(), String::new()]));
@@ -36,7 +36,7 @@ pub fn page(contract: &Contract) -> String {
     lines.join("\n")
 }
 
-fn standard_methods(contract: &Contract, service: &StandardService) -> String {
+fn standard_methods(contract: &Contract, service: &Service) -> String {
     let rows = service.methods.iter().map(|method| {
         vec![
             format!("`{}`", method.name.wire),
@@ -49,13 +49,13 @@ fn standard_methods(contract: &Contract, service: &StandardService) -> String {
     table(&["Method", "Kind", "Request", "Response", "Errors"], &rows.collect::<Vec<_>>())
 }
 
-fn declared_errors(contract: &Contract, method: &StandardMethod) -> String {
+fn declared_errors(contract: &Contract, method: &Method) -> String {
     let Some(errors) = &method.errors else { return "any status".to_owned() };
     let errors = errors.iter().filter_map(|at| contract.errors.get(*at));
     joined(errors.map(|error| format!("`{}` ({})", error.name, error.status.wire)))
 }
 
-fn operations(service: &Service) -> String {
+fn operations(service: &StrictService) -> String {
     let rows = service.methods.iter().map(|method| {
         let (major, minor) = method.version;
         let response = match &method.output {
@@ -93,7 +93,7 @@ fn short(full_name: &str) -> String {
     format!("`{}`", full_name.rsplit('.').next().unwrap_or(full_name))
 }
 
-fn errors(service: &Service) -> String {
+fn errors(service: &StrictService) -> String {
     let rows = service.problems.codes.iter().enumerate().map(|(index, code)| {
         let methods = service.methods.iter().filter(|method| method.errors.contains(&index));
         let names: Vec<String> = methods.map(|method| format!("`{}`", method.name.wire)).collect();

@@ -2,10 +2,9 @@
 
 use counterpart_model::rpc::Contract;
 
-use super::folder::{
-    ServiceFolder, has_only_strict_services, included_sheet, path, print_feature_gate, sheet,
-};
-use super::{Input, descriptors, redacted, standard};
+use super::folder::{has_only_strict_services, included_sheet, path, print_feature_gate, sheet};
+use super::strict::ServiceFolder;
+use super::{Input, descriptors, redacted, service};
 use crate::options::{File, Layout};
 use crate::package::version::runtime_check;
 use crate::print::{Sheet, template};
@@ -18,7 +17,7 @@ pub(super) fn root_files(input: Input<'_>) -> Vec<File> {
     let contract = input.contract;
     let mut modules = shared_modules(input);
     let mut files = Vec::new();
-    for service in &contract.services {
+    for service in &contract.strict_services {
         let folder = ServiceFolder::new(contract, service);
         if folder.is_root() {
             modules.extend(folder.modules(input));
@@ -27,14 +26,12 @@ pub(super) fn root_files(input: Input<'_>) -> Vec<File> {
             files.push(service_root(input, &folder));
         }
     }
-    modules.extend(
-        contract.standard_services.iter().map(|service| (service.name.rust.as_str(), None)),
-    );
+    modules.extend(contract.services.iter().map(|service| (service.name.rust.as_str(), None)));
     modules.sort_unstable();
     let mut sheet = root_sheet(input);
     print_modules(input, &modules, &mut sheet);
     print_exports(input, &mut sheet);
-    files.extend(standard::documented_error_file(input, &mut sheet));
+    files.extend(service::documented_error_file(input, &mut sheet));
     super::json::print_include(input, &mut sheet);
     sheet.blank();
     sheet.line(runtime_check("counterpart-grpc", input.options));
@@ -110,7 +107,7 @@ fn shared_modules(input: Input<'_>) -> Vec<Module<'_>> {
         ("descriptors", true),
         ("problem", !contract.errors.is_empty()),
         ("redacted", !redacted::messages_with_secrets(contract).is_empty()),
-        ("transport", !contract.services.is_empty()),
+        ("transport", !contract.strict_services.is_empty()),
         ("types", true),
         ("validation", !contract.rules.messages.is_empty()),
         ("version", input.options.evolution.is_some()),
@@ -137,10 +134,10 @@ fn print_modules(input: Input<'_>, modules: &[Module<'_>], sheet: &mut Sheet) {
 /// Prints an `#[allow]` for lints that the contract's names, prost or tonic can trigger in
 /// `module`.
 fn print_allowed_lints(contract: &Contract, module: &str, sheet: &mut Sheet) {
-    let standard = contract.standard_services.iter().find(|service| service.name.rust == module);
+    let standard = contract.services.iter().find(|service| service.name.rust == module);
     // A service at the crate's root has no directory, so every module belongs to it.
     let strict = contract
-        .services
+        .strict_services
         .iter()
         .find(|service| service.snake == module || ServiceFolder::new(contract, service).is_root());
     let has_no_methods = standard.is_some_and(|one| one.methods.is_empty())
@@ -163,7 +160,9 @@ fn print_allowed_lints(contract: &Contract, module: &str, sheet: &mut Sheet) {
         _ if standard.is_some() => {
             ("clippy::all, clippy::pedantic", "names come from the contract")
         }
-        _ if module == "client" || contract.services.iter().any(|one| one.snake == module) => {
+        _ if module == "client"
+            || contract.strict_services.iter().any(|one| one.snake == module) =>
+        {
             ("clippy::result_large_err", "errors come from the contract")
         }
         _ => return,

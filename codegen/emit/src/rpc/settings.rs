@@ -170,7 +170,7 @@ fn prefix_through<'n>(name: &'n str, segments: &str) -> Option<&'n str> {
 /// events must be local, because generated code implements runtime traits for them.
 fn unusable_extern_types(contract: &Contract) -> Vec<String> {
     let mut messages = Vec::new();
-    for service in &contract.services {
+    for service in &contract.strict_services {
         let events =
             service.methods.iter().filter(|method| matches!(method.output, Output::Events(_)));
         let own =

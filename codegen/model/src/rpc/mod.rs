@@ -1,26 +1,27 @@
 //! Contracts in protocol buffers: services, messages, and the error codes of each method.
 
-mod error;
 mod field_guards;
 mod message;
-mod method;
 mod prost;
 mod rules;
-mod standard;
+mod service;
+mod strict;
 
-pub use error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
 pub use field_guards::{ClosedEnum, FieldGuards, Filter, FilterAction, MethodGuards};
 pub use message::{
     Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName,
 };
-pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Service};
 pub use prost::{PathSetting, ProstSettings, path_matches, primitive_type};
 pub use rules::{
     ExclusiveFields, Expression, ExpressionOrigin, FieldRules, Literal, MessageRules, Nested,
     Requirement, Rule, RuleGroup, Rules, Validation, ValueRules,
 };
-pub use standard::{
-    DeclaredError, HttpBinding, Idempotency, StandardMethod, StandardService, StatusCode,
+pub use service::{
+    DeclaredError, HttpBinding, Idempotency, Input, Method, Output, Service, StatusCode,
+};
+pub use strict::{
+    Code, Detail, Effect, EventVariant, Events, Head, OutcomeNumbers, Problems, RetryRule,
+    StrictMethod, StrictService,
 };
 
 use counterpart_diagnostic::Span;
@@ -42,12 +43,11 @@ pub struct Contract {
     /// ones.
     pub extern_types: Vec<TypeName>,
     pub prost: ProstSettings,
-    /// Services with the option `counterpart.v1.service`, whose errors have a message of the
-    /// contract.
+    /// The ordinary services. Their errors are standard statuses.
     pub services: Vec<Service>,
-    /// All other services. Their errors are standard statuses.
-    pub standard_services: Vec<StandardService>,
-    /// The errors that methods of standard services can list, sorted by name.
+    /// The services with the `counterpart.v1.service` option.
+    pub strict_services: Vec<StrictService>,
+    /// The errors that the methods of ordinary services can list, sorted by name.
     pub errors: Vec<DeclaredError>,
     /// The contract's own messages, outer ones before nested ones.
     pub messages: Vec<Message>,
@@ -78,8 +78,8 @@ pub struct ExternPackage {
 impl Contract {
     /// Number of methods in all services.
     pub fn method_count(&self) -> usize {
-        let standard = self.standard_services.iter().map(|service| service.methods.len());
-        self.services.iter().map(|service| service.methods.len()).chain(standard).sum()
+        let standard = self.services.iter().map(|service| service.methods.len());
+        self.strict_services.iter().map(|service| service.methods.len()).chain(standard).sum()
     }
 
     /// Whether a message is validated.

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use counterpart_model::rpc::{
-    self, Contract, Effect, Method, Output, Service, StandardMethod, Validation,
+    self, Contract, Effect, Method, Output, StrictMethod, StrictService, Validation,
 };
 use prost_reflect::{MessageDescriptor, MethodDescriptor, ServiceDescriptor};
 
@@ -166,8 +166,9 @@ pub(super) fn added_event(
     message: &MessageDescriptor,
     field: &Field,
 ) -> Option<Difference> {
-    let mut methods = comparison.old.contract.services.iter().flat_map(|service| &service.methods);
-    let sends_it = |method: &Method| matches!(&method.output, Output::Events(events) if events.message.wire == message.full_name());
+    let mut methods =
+        comparison.old.contract.strict_services.iter().flat_map(|service| &service.methods);
+    let sends_it = |method: &StrictMethod| matches!(&method.output, Output::Events(events) if events.message.wire == message.full_name());
     (field.oneof.is_some() && methods.any(sends_it))
         .then(|| subject_of(field).is(&rules::EVENT_ADDED, "is a new event type").only_backward())
 }
@@ -185,32 +186,31 @@ fn lowered<'m>(
         .find(|lowered| lowered.number == field.number)
 }
 
-fn strict_service<'c>(contract: &'c Contract, service: &ServiceDescriptor) -> Option<&'c Service> {
-    contract.services.iter().find(|strict| strict.name.wire == service.full_name())
+fn strict_service<'c>(
+    contract: &'c Contract,
+    service: &ServiceDescriptor,
+) -> Option<&'c StrictService> {
+    contract.strict_services.iter().find(|strict| strict.name.wire == service.full_name())
 }
 
 fn strict_method<'c>(
     contract: &'c Contract,
     method: &MethodDescriptor,
-) -> Option<(&'c Service, &'c Method)> {
+) -> Option<(&'c StrictService, &'c StrictMethod)> {
     let service = strict_service(contract, method.parent_service())?;
     Some((service, service.methods.iter().find(|strict| strict.name.wire == method.name())?))
 }
 
-fn standard_method<'c>(
-    contract: &'c Contract,
-    method: &MethodDescriptor,
-) -> Option<&'c StandardMethod> {
+fn standard_method<'c>(contract: &'c Contract, method: &MethodDescriptor) -> Option<&'c Method> {
     let service = contract
-        .standard_services
+        .services
         .iter()
         .find(|one| one.name.wire == method.parent_service().full_name())?;
     service.methods.iter().find(|standard| standard.name.wire == method.name())
 }
 
 fn module<'c>(contract: &'c Contract, service: &ServiceDescriptor) -> &'c str {
-    let standard =
-        contract.standard_services.iter().find(|one| one.name.wire == service.full_name());
+    let standard = contract.services.iter().find(|one| one.name.wire == service.full_name());
     let strict = || strict_service(contract, service).map(|strict| strict.snake.as_str());
     standard.map(|standard| standard.name.rust.as_str()).or_else(strict).unwrap_or_default()
 }
@@ -221,8 +221,8 @@ fn versions(subject: &Subject, versions @ [old, new]: [(u32, u32); 2]) -> Option
     subject.changed(rule, "version", versions.map(|(major, minor)| format!("{major}.{minor}")))
 }
 
-fn strict_options(subject: &Subject, methods @ [old, new]: [&Method; 2]) -> Vec<Difference> {
-    let promise = |method: &Method| match method.effect {
+fn strict_options(subject: &Subject, methods @ [old, new]: [&StrictMethod; 2]) -> Vec<Difference> {
+    let promise = |method: &StrictMethod| match method.effect {
         Effect::Mutate => 0,
         Effect::Read => 1,
         Effect::Negotiate => 2,
@@ -259,7 +259,10 @@ struct Error {
     properties: Vec<(&'static str, String)>,
 }
 
-fn strict_errors((service, method): (&Service, &Method), version: &Version<'_>) -> Errors {
+fn strict_errors(
+    (service, method): (&StrictService, &StrictMethod),
+    version: &Version<'_>,
+) -> Errors {
     let error = |code: &rpc::Code| {
         let name = format!("{}.{}", service.problems.code_enum.wire, code.name.wire);
         let subject =
@@ -274,11 +277,7 @@ fn strict_errors((service, method): (&Service, &Method), version: &Version<'_>) 
 }
 
 /// `None` if the method allows every status.
-fn standard_errors(
-    contract: &Contract,
-    method: &StandardMethod,
-    subject: &Subject,
-) -> Option<Errors> {
+fn standard_errors(contract: &Contract, method: &Method, subject: &Subject) -> Option<Errors> {
     let error = |rpc::DeclaredError { name, status, reason, domain, detail, message, docs: _ }: &rpc::DeclaredError| {
         let detail = detail.as_ref().map(|detail| detail.wire.clone());
         let optional = [("reason", reason), ("domain", domain), ("detail", &detail), ("message", message)];

@@ -174,7 +174,7 @@ fn route_differences(
 
 /// Strict services have none, because they are not served as REST.
 fn default_route(method: &MethodDescriptor, version: &Version<'_>) -> Option<String> {
-    let mut services = version.contract.standard_services.iter();
+    let mut services = version.contract.services.iter();
     let is_served = services.any(|one| one.name.wire == method.parent_service().full_name());
     is_served.then(|| format!("POST /{}, body: *", method_key(method)))
 }

@@ -48,7 +48,7 @@ impl Uses {
         extensions: &[ExtensionDescriptor],
     ) -> Self {
         let mut uses = Self::default();
-        for service in &contract.services {
+        for service in &contract.strict_services {
             for method in &service.methods {
                 let path = format!("{}/{}", service.name.wire, method.name.wire);
                 uses.add_method(
@@ -58,7 +58,7 @@ impl Uses {
                 );
             }
         }
-        for service in &contract.standard_services {
+        for service in &contract.services {
             for method in &service.methods {
                 let errors =
                     method.errors.iter().flatten().filter_map(|index| contract.errors.get(*index));

@@ -48,8 +48,8 @@ impl<'m> Version<'m> {
         let contract = model.contract();
         let compiled = &model.compiled;
         let pool = &compiled.pool;
-        let strict = contract.services.iter().map(|service| &service.name);
-        let services = strict.chain(contract.standard_services.iter().map(|service| &service.name));
+        let strict = contract.strict_services.iter().map(|service| &service.name);
+        let services = strict.chain(contract.services.iter().map(|service| &service.name));
         let services: Vec<_> =
             services.filter_map(|name| pool.get_service_by_name(&name.wire)).collect();
         let names = contract

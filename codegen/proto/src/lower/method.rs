@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
-use counterpart_model::rpc::{Effect, Input, Method, Output};
+use counterpart_model::rpc::{Effect, Input, Output, StrictMethod};
 use heck::ToSnakeCase;
 use prost_reflect::MethodDescriptor;
 
@@ -29,7 +29,7 @@ pub(super) fn lower(
     method: &MethodDescriptor,
     known: Option<&Known>,
     diagnostics: &mut Diagnostics,
-) -> Option<Method> {
+) -> Option<StrictMethod> {
     let at = [method.path(), &[4, NUMBER]].concat();
     let context = Context { lowering, method, at };
     let Some(option) = lowering.options.method(&method.options()) else {
@@ -51,7 +51,7 @@ pub(super) fn lower(
     let output = context.output(&option, diagnostics);
     let input = lowering.message_name(&method.input());
     let places = lowering.places(&method.parent_service().parent_file());
-    Some(Method {
+    Some(StrictMethod {
         name: Name::new(method.name(), name::method(method.name())),
         pascal: name::type_prefix(method.name()),
         upper: name::constant(method.name(), &["METHODS", "TAXONOMY", "TIMEOUTS"]),

@@ -89,7 +89,7 @@ pub(crate) fn lower(
     clashes::check(&messages, &enums, &lowering.paths.packages, diagnostics);
     bindings::report(&lowering, diagnostics);
     ignored::report(&lowering, &entries, &messages, diagnostics);
-    let services = entries
+    let strict_services = entries
         .strict
         .iter()
         .filter_map(|one| service::lower(&lowering, one, diagnostics))
@@ -111,8 +111,8 @@ pub(crate) fn lower(
         extern_packages: compiled.extern_packages.clone(),
         extern_types: types::extern_types(&lowering),
         prost: request.documents.prost.clone(),
-        services,
-        standard_services: standard,
+        strict_services,
+        services: standard,
         errors: standard::lower_errors(&lowering),
         rules: rules::lower(&lowering, &entries, &messages, diagnostics),
         field_guards: field_guards::lower(&lowering, &entries),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::Name;
-use counterpart_model::rpc::{Code, Method, Problems, RetryRule, Service, TypeName};
+use counterpart_model::rpc::{Code, Problems, RetryRule, StrictMethod, StrictService, TypeName};
 use prost_reflect::{EnumDescriptor, EnumValueDescriptor, ServiceDescriptor};
 
 use super::{Lowering, detail, method};
@@ -16,7 +16,7 @@ pub(super) fn lower(
     lowering: &Lowering<'_>,
     service: &ServiceDescriptor,
     diagnostics: &mut Diagnostics,
-) -> Option<Service> {
+) -> Option<StrictService> {
     let places = lowering.places(&service.parent_file());
     let option = lowering.options.service(&service.options())?;
     let known = lower_codes(lowering, service, &option, diagnostics);
@@ -32,7 +32,7 @@ pub(super) fn lower(
         if option.error_domain.is_empty() { service.package_name() } else { &option.error_domain };
     let problems = Problems { code_enum, domain: domain.to_owned(), detail: detail?, codes };
     let names = lowering.service_name(service);
-    Some(Service {
+    Some(StrictService {
         name: Name::new(service.full_name(), &names.r#trait),
         package: service.package_name().to_owned(),
         short: service.name().to_owned(),
@@ -120,7 +120,7 @@ fn lower_code(
 }
 
 /// Reports methods with the same stable name or the same Rust name.
-fn check_unique(methods: &[Method], diagnostics: &mut Diagnostics) {
+fn check_unique(methods: &[StrictMethod], diagnostics: &mut Diagnostics) {
     let (mut operations, mut functions): (BTreeMap<&str, Span>, BTreeMap<&str, Span>) =
         Default::default();
     for method in methods {

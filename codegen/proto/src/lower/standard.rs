@@ -5,7 +5,7 @@ use std::time::Duration;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{
-    DeclaredError, Idempotency, Input, Output, StandardMethod, StandardService, TypeName,
+    DeclaredError, Idempotency, Input, Method, Output, Service, TypeName,
 };
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
@@ -19,9 +19,9 @@ pub(super) fn lower_service(
     lowering: &Lowering<'_>,
     service: &ServiceDescriptor,
     diagnostics: &mut Diagnostics,
-) -> StandardService {
+) -> Service {
     check_method_options(lowering, service, diagnostics);
-    let methods: Vec<StandardMethod> =
+    let methods: Vec<Method> =
         service.methods().map(|method| lower_method(lowering, &method)).collect();
     let mut functions = Scope::default();
     let mut errors = Scope::default();
@@ -38,7 +38,7 @@ pub(super) fn lower_service(
     }
     let places = lowering.places(&service.parent_file());
     let names = lowering.service_name(service);
-    StandardService {
+    Service {
         name: Name::new(service.full_name(), &names.module),
         version_trait: names.r#trait.clone(),
         docs: places.docs(service.path()),
@@ -72,7 +72,7 @@ fn check_method_options(
     }
 }
 
-fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardMethod {
+fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Method {
     let service = method.parent_service();
     let places = lowering.places(&service.parent_file());
     let declarations = &lowering.declarations;
@@ -81,7 +81,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     let seconds = option.map(|option| option.timeout_seconds);
     let input = lowering.message_name(&method.input());
     let output = lowering.message_name(&method.output());
-    StandardMethod {
+    Method {
         name: Name::new(method.name(), name::snake(method.name())),
         client_function: name::client_function(method.name()),
         error_type: format!("{}Error", name::type_prefix(method.name())),

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use counterpart_model::Docs;
-use counterpart_model::rpc::{DeclaredError, Input, Output, StandardMethod, StatusCode};
+use counterpart_model::rpc::{DeclaredError, Input, Method, Output, StatusCode};
 use serde_json::{Map, Value, json};
 
 use super::schemas::{Schemas, Use};
@@ -44,7 +44,7 @@ impl<'a> Errors<'a> {
 
     pub(super) fn responses(
         &mut self,
-        method: &StandardMethod,
+        method: &Method,
         schemas: &mut Schemas<'_>,
     ) -> Map<String, Value> {
         let mut by_status: BTreeMap<u16, Vec<DeclaredError>> = BTreeMap::new();
@@ -65,7 +65,7 @@ impl<'a> Errors<'a> {
     }
 
     /// The schema of all errors of a method, for the end of a stream.
-    pub(super) fn union(&self, method: &StandardMethod, schemas: &mut Schemas<'_>) -> Value {
+    pub(super) fn union(&self, method: &Method, schemas: &mut Schemas<'_>) -> Value {
         self.any_of(&self.of_method(method), schemas)
     }
 
@@ -73,7 +73,7 @@ impl<'a> Errors<'a> {
         self.shared
     }
 
-    fn of_method(&self, method: &StandardMethod) -> Vec<DeclaredError> {
+    fn of_method(&self, method: &Method) -> Vec<DeclaredError> {
         let all = &self.model.contract().errors;
         let mut errors: Vec<_> =
             method.errors.iter().flatten().filter_map(|at| all.get(*at)).cloned().collect();

@@ -11,7 +11,7 @@ mod schemas;
 
 use std::collections::HashMap;
 
-use counterpart_model::rpc::{Contract, StandardMethod};
+use counterpart_model::rpc::{Contract, Method};
 use prost_reflect::ServiceDescriptor;
 use serde_json::{Map, Value, json};
 
@@ -42,7 +42,7 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     let contract = model.contract();
     let find = |name: &str| model.compiled.pool.get_service_by_name(name);
     let services: Vec<_> =
-        contract.standard_services.iter().filter_map(|service| find(&service.name.wire)).collect();
+        contract.services.iter().filter_map(|service| find(&service.name.wire)).collect();
     let bindings = http::served(&services).bindings;
     if bindings.is_empty() {
         return None;
@@ -86,9 +86,9 @@ fn operation_ids(bindings: &[Binding], services: &[ServiceDescriptor]) -> Vec<St
     ids.collect()
 }
 
-fn methods_by_full_name(contract: &Contract) -> HashMap<String, &StandardMethod> {
+fn methods_by_full_name(contract: &Contract) -> HashMap<String, &Method> {
     let mut methods = HashMap::new();
-    for service in &contract.standard_services {
+    for service in &contract.services {
         for method in &service.methods {
             methods.insert(format!("{}.{}", service.name.wire, method.name.wire), method);
         }
@@ -97,7 +97,7 @@ fn methods_by_full_name(contract: &Contract) -> HashMap<String, &StandardMethod>
 }
 
 fn tags(contract: &Contract) -> Vec<Value> {
-    let services = contract.standard_services.iter();
+    let services = contract.services.iter();
     let tags = services
         .map(|one| described(json!({ "name": one.name.wire }), one.docs.description.as_deref()));
     tags.collect()

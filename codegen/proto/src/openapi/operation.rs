@@ -1,6 +1,6 @@
 //! The operation of one binding.
 
-use counterpart_model::rpc::{StandardMethod, Validation};
+use counterpart_model::rpc::{Method, Validation};
 use prost_reflect::{FieldDescriptor, Kind};
 use serde_json::{Value, json};
 
@@ -21,12 +21,7 @@ pub(super) struct Operation<'o, 'a> {
 }
 
 impl Operation<'_, '_> {
-    pub(super) fn describe(
-        mut self,
-        id: &str,
-        method: &StandardMethod,
-        errors: &mut Errors<'_>,
-    ) -> Value {
+    pub(super) fn describe(mut self, id: &str, method: &Method, errors: &mut Errors<'_>) -> Value {
         let binding = self.binding;
         let service = binding.method.parent_service().full_name().to_owned();
         let usage =
@@ -157,7 +152,7 @@ impl Operation<'_, '_> {
         Some(json!({ "required": is_required || !is_lenient, "content": content }))
     }
 
-    fn success(&mut self, method: &StandardMethod, errors: &Errors<'_>) -> Value {
+    fn success(&mut self, method: &Method, errors: &Errors<'_>) -> Value {
         let binding = self.binding;
         let response = self.binding.method.output();
         let kind = binding

@@ -115,7 +115,7 @@ fn rules_in_cel_are_enforced_or_an_error_names_the_feature() {
 fn the_whole_document_loads() {
     let (loaded, _, printed) = load("whole");
     assert_eq!(printed, "");
-    assert_eq!(loaded.expect("it loads").contract.services.len(), 1);
+    assert_eq!(loaded.expect("it loads").contract.strict_services.len(), 1);
 }
 
 #[test]

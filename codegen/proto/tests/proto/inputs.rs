@@ -395,7 +395,7 @@ fn google_api_is_built_in_unless_the_user_has_a_copy() {
     let tree = Tree::new("google-api", &[]);
     tree.write("api.proto", ANNOTATED);
     let contract = tree.check("api.proto", "api.proto |").contract;
-    assert_eq!(contract.standard_services[0].methods[0].bindings[0].template, "/{name}");
+    assert_eq!(contract.services[0].methods[0].bindings[0].template, "/{name}");
     assert!(contract.has_rules("Ask"));
 
     // Only the built-in `annotations.proto` imports this file.

@@ -21,7 +21,7 @@ fn contract() -> Contract {
 #[test]
 fn methods_are_lowered_with_their_options() {
     let contract = contract();
-    let service = &contract.services[0];
+    let service = &contract.strict_services[0];
     let kinds = service.methods.iter().map(|method| match (&method.input, &method.output) {
         (Input::One(_), Output::One(_)) => "unary",
         (Input::One(_), Output::Events(_)) => "events",
@@ -44,7 +44,7 @@ fn methods_are_lowered_with_their_options() {
 #[test]
 fn names_in_rust() {
     let contract = contract();
-    let service = &contract.services[0];
+    let service = &contract.strict_services[0];
     assert_eq!(service.name.wire, "provider.v1.Provider");
     assert_eq!(contract.version.rust, "V1_0_0");
     assert_eq!(

@@ -15,7 +15,7 @@ use std::path::Path;
 use counterpart_build::Generation;
 use counterpart_build::config::FILE;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
-use counterpart_model::rpc::{Contract, StandardMethod};
+use counterpart_model::rpc::{Contract, Method};
 use syn::{Expr, Item};
 
 use self::implemented::{Implementor, implementors};
@@ -89,20 +89,20 @@ struct Service<'c> {
     traits: Vec<&'c str>,
     constructor: &'c str,
     /// `None` for a strict service, which has neither REST routes nor status masking.
-    standard_methods: Option<&'c [StandardMethod]>,
+    standard_methods: Option<&'c [Method]>,
 }
 
 impl<'c> Service<'c> {
     fn all(generation: &'c Generation) -> Vec<Self> {
         let modules = &generation.outline().modules;
         let has_server = modules.values().any(|module| !module.traits.is_empty());
-        let Some(Contract { services, standard_services, .. }) =
+        let Some(Contract { services, strict_services, .. }) =
             generation.grpc_contract().filter(|_| has_server)
         else {
             return Vec::new();
         };
 
-        let standard = standard_services.iter().map(|service| Self {
+        let standard = services.iter().map(|service| Self {
             name: &service.name.wire,
             span: service.origin.span,
             module: service.name.rust.clone(),
@@ -110,7 +110,7 @@ impl<'c> Service<'c> {
             constructor: "service",
             standard_methods: Some(&service.methods),
         });
-        let strict = services.iter().map(|service| Self {
+        let strict = strict_services.iter().map(|service| Self {
             name: &service.name.wire,
             span: service.origin.span,
             module: if modules.contains_key("server") {

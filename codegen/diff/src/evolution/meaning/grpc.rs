@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use counterpart_model::rpc::{
     Cardinality, Code, Contract, DeclaredError, Detail, Enum, EnumValue, Field, FieldKind, Input,
-    Message, Method, Output, Problems, Service, StandardMethod, Validation,
+    Message, Method, Output, Problems, StrictMethod, StrictService, Validation,
 };
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
@@ -15,8 +15,8 @@ use super::{Meaning, Operation, grpc_rules};
 pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Meaning<'c> {
     // Imports and modules decide where types are in Rust.
     let Contract {
+        strict_services,
         services,
-        standard_services,
         messages,
         enums,
         errors: _,
@@ -34,7 +34,7 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
     let outside = graph.add(Node::default());
     let mut builder = Builder { contract, graph, types: BTreeMap::new(), waiting: Vec::new() };
     let mut operations = Vec::new();
-    for service in services {
+    for service in strict_services {
         for method in &service.methods {
             let node = builder.method(service, method);
             operations.push(Operation {
@@ -44,7 +44,7 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
             });
         }
     }
-    for service in standard_services {
+    for service in services {
         for method in &service.methods {
             let node = builder.standard_method(method);
             operations.push(Operation {
@@ -73,8 +73,8 @@ struct Builder<'c, 'g> {
 }
 
 impl<'c> Builder<'c, '_> {
-    fn method(&mut self, service: &'c Service, method: &'c Method) -> NodeId {
-        let Method {
+    fn method(&mut self, service: &'c StrictService, method: &'c StrictMethod) -> NodeId {
+        let StrictMethod {
             operation,
             version,
             effect,
@@ -104,8 +104,8 @@ impl<'c> Builder<'c, '_> {
         self.graph.add(node)
     }
 
-    fn standard_method(&mut self, method: &'c StandardMethod) -> NodeId {
-        let StandardMethod {
+    fn standard_method(&mut self, method: &'c Method) -> NodeId {
+        let Method {
             // No signature depends on them. `diff` reads them from the descriptors.
             bindings: _,
             // Published fingerprints don't include it, so `diff` reads this from there too.
@@ -171,8 +171,8 @@ impl<'c> Builder<'c, '_> {
     }
 
     /// Adds the facts that all methods of a service share.
-    fn service(&mut self, node: &mut Node, service: &'c Service) {
-        let Service {
+    fn service(&mut self, node: &mut Node, service: &'c StrictService) {
+        let StrictService {
             protocol: (major, minor),
             problems,
             methods: _,

@@ -2,11 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::rpc::{Events, Output, Service};
+use counterpart_model::rpc::{Events, Output, StrictService};
 
-use super::Input;
-use super::folder::{ServiceFolder, print_feature_gate, sheet};
-use super::rust_type;
+use super::{Input, ServiceFolder, print_feature_gate, rust_type, sheet};
 use crate::options::File;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::{NO_WRAP, Sheet, template};
@@ -37,7 +35,7 @@ fn is_declared_before(input: Input<'_>, folder: &ServiceFolder<'_>, own: &Events
     earlier.flat_map(distinct_events).any(|events| events.message == own.message)
 }
 
-fn distinct_events(service: &Service) -> Vec<&Events> {
+fn distinct_events(service: &StrictService) -> Vec<&Events> {
     let mut seen = BTreeSet::new();
     let all = service.methods.iter().filter_map(|method| match &method.output {
         Output::Events(events) => Some(&**events),

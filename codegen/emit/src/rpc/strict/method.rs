@@ -1,9 +1,8 @@
 //! A strict service's `method` module: each method's deadline, effect and error codes, as data.
 
-use counterpart_model::rpc::{Effect, Method, Service};
+use counterpart_model::rpc::{Effect, StrictMethod, StrictService};
 
-use super::Input;
-use super::folder::{ServiceFolder, sheet};
+use super::{Input, ServiceFolder, sheet};
 use crate::options::File;
 use crate::print::docs::one_line;
 use crate::print::literal::{joined, string};
@@ -32,7 +31,7 @@ pub(super) fn method_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File 
 }
 
 /// Prints an entry such as `GET "Get" ("get", 1, 0) Read within 5 [TIMEOUT, INTERNAL];`.
-fn print_method(service: &Service, method: &Method, sheet: &mut Sheet) {
+fn print_method(service: &StrictService, method: &StrictMethod, sheet: &mut Sheet) {
     let effect = match method.effect {
         Effect::Read => "Read",
         Effect::Mutate => "Mutate",

@@ -1,5 +1,5 @@
-//! Services whose errors are standard statuses. Each is a module with its errors, a client and a
-//! server.
+//! Ordinary services, whose errors are standard statuses. Each is a module with its errors, a
+//! client and a server.
 //!
 //! Nothing in it is named after the service, and the runtime's types are qualified with `grpc::`.
 //! So no name in a proto can clash with one of ours.
@@ -11,7 +11,7 @@ mod problem;
 mod retries;
 mod server;
 
-use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+use counterpart_model::rpc::{Input as Sent, Method, Output, Service};
 
 pub(super) use self::client::path_literal;
 pub(super) use self::documented_error::documented_error_file;
@@ -26,7 +26,7 @@ use crate::print::{NO_WRAP, Sheet, template};
 
 pub(super) fn service_files(
     input: Input<'_>,
-    service: &StandardService,
+    service: &Service,
     outline: &mut Outline,
 ) -> Vec<File> {
     let sides = input.options.sides;
@@ -47,7 +47,7 @@ pub(super) fn service_files(
         .collect()
 }
 
-fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+fn root_sheet(input: Input<'_>, service: &Service) -> Sheet {
     let mut sheet = sheet(input, &format!("The `{}` service.", service.name.wire));
     let sides = [
         ("client", "Client", input.options.sides.client()),
@@ -69,7 +69,7 @@ fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
     sheet
 }
 
-fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
+fn print_error(input: Input<'_>, method: &Method, sheet: &mut Sheet) {
     let name = &method.error_type;
     let rpc = one_line(&method.name.wire);
 
@@ -104,7 +104,7 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
 }
 
 /// Returns the imports that both the client and the server need.
-fn shared_uses(input: Input<'_>, service: &StandardService) -> Uses {
+fn shared_uses(input: Input<'_>, service: &Service) -> Uses {
     let mut messages =
         service.methods.iter().flat_map(|method| [method.input.message(), method.output.message()]);
     let mut uses = Uses::default();
@@ -120,7 +120,7 @@ fn shared_uses(input: Input<'_>, service: &StandardService) -> Uses {
 }
 
 /// Returns the name of the runtime function that handles this kind of call.
-fn call_kind(method: &StandardMethod) -> &'static str {
+fn call_kind(method: &Method) -> &'static str {
     match (&method.input, &method.output) {
         (Sent::One(_), Output::One(_)) => "unary",
         (Sent::Stream(_), Output::One(_)) => "client_stream",
@@ -129,6 +129,6 @@ fn call_kind(method: &StandardMethod) -> &'static str {
     }
 }
 
-fn method_docs(service: &StandardService, method: &StandardMethod) -> Paragraphs {
+fn method_docs(service: &Service, method: &Method) -> Paragraphs {
     Paragraphs::of(&method.docs).and_line(format!("`{}/{}`", service.name.wire, method.name.wire))
 }

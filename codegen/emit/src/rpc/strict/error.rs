@@ -2,11 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::rpc::{Code, Method, Service};
+use counterpart_model::rpc::{Code, StrictMethod, StrictService};
 
-use super::Input;
-use super::folder::{ServiceFolder, sheet};
-use super::rust_type;
+use super::{Input, ServiceFolder, rust_type, sheet};
 use crate::options::File;
 use crate::print::docs::{Paragraphs, abridged, one_line};
 use crate::print::literal::joined;
@@ -25,13 +23,13 @@ pub(super) fn error_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
 }
 
 /// Returns the path to a method's error enum, such as `operations::GetError`.
-pub(super) fn error_type(method: &Method) -> String {
+pub(super) fn error_type(method: &StrictMethod) -> String {
     let name = &method.pascal;
     format!("operations::{name}Error")
 }
 
-fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
-    let Method { pascal: name, upper: constant, .. } = method;
+fn print_error(service: &StrictService, method: &StrictMethod, sheet: &mut Sheet) {
+    let StrictMethod { pascal: name, upper: constant, .. } = method;
     let rpc = one_line(&method.name.wire);
     let detail = rust_type::message(&service.problems.detail.message);
 
@@ -59,7 +57,7 @@ fn print_variant(code: &Code, sheet: &mut Sheet) {
 }
 
 /// Prints conversions into a method's error enum from every enum with a subset of its codes.
-fn print_conversions(service: &Service, method: &Method, sheet: &mut Sheet) {
+fn print_conversions(service: &StrictService, method: &StrictMethod, sheet: &mut Sheet) {
     let own: BTreeSet<usize> = method.errors.iter().copied().collect();
     let others = service.methods.iter().filter(|other| other.name != method.name);
     let subsets: Vec<_> =

@@ -1,8 +1,7 @@
 //! Pagers for methods that follow AIP-158.
 
 use counterpart_model::rpc::{
-    Cardinality, Contract, Field, FieldKind, Input, Message, Output, Scalar, StandardMethod,
-    StandardService,
+    Cardinality, Contract, Field, FieldKind, Input, Message, Method, Output, Scalar, Service,
 };
 
 use super::client::{free_name, print_deprecated, runtime_method};
@@ -12,7 +11,7 @@ use crate::print::{NO_WRAP, Sheet, template};
 
 /// A unary method with page tokens and at least one repeated field in its response.
 struct Pager<'a> {
-    method: &'a StandardMethod,
+    method: &'a Method,
     page_token: &'a Field,
     next_page_token: &'a Field,
     /// AIP-158's `skip`, which counts from each page token.
@@ -22,7 +21,7 @@ struct Pager<'a> {
 }
 
 /// Prints an `impl` block with the service's pagers, if it has any.
-pub(super) fn print_pagers(contract: &Contract, service: &StandardService, sheet: &mut Sheet) {
+pub(super) fn print_pagers(contract: &Contract, service: &Service, sheet: &mut Sheet) {
     let pagers: Vec<_> =
         service.methods.iter().filter_map(|method| Pager::detect(contract, method)).collect();
     if pagers.is_empty() {
@@ -46,7 +45,7 @@ pub(super) fn print_pagers(contract: &Contract, service: &StandardService, sheet
 }
 
 impl<'a> Pager<'a> {
-    fn detect(contract: &'a Contract, method: &'a StandardMethod) -> Option<Self> {
+    fn detect(contract: &'a Contract, method: &'a Method) -> Option<Self> {
         let (Input::One(request), Output::One(response)) = (&method.input, &method.output) else {
             return None;
         };
@@ -64,7 +63,7 @@ impl<'a> Pager<'a> {
         })
     }
 
-    fn print_pages(&self, service: &StandardService, sheet: &mut Sheet) {
+    fn print_pages(&self, service: &Service, sheet: &mut Sheet) {
         let method = self.method;
         let rpc = one_line(&method.name.wire);
         let list_pages = self.name(service, "pages");
@@ -107,7 +106,7 @@ impl<'a> Pager<'a> {
     }
 
     /// Prints the item pager, unless it would drop another field's data, such as `unreachable`.
-    fn print_items(&self, contract: &Contract, service: &StandardService, sheet: &mut Sheet) {
+    fn print_items(&self, contract: &Contract, service: &Service, sheet: &mut Sheet) {
         let [items @ Field { cardinality: Cardinality::Repeated, .. }] = self.collections[..]
         else {
             return;
@@ -138,7 +137,7 @@ impl<'a> Pager<'a> {
     }
 
     /// Returns a name such as `list_books_items`.
-    fn name(&self, service: &StandardService, unit: &str) -> String {
+    fn name(&self, service: &Service, unit: &str) -> String {
         let stem = self.method.name.rust.trim_start_matches("r#").trim_end_matches('_');
         free_name(service, &format!("{stem}_{unit}"))
     }

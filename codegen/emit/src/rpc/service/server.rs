@@ -1,6 +1,6 @@
 //! A standard service's handler traits, and the routes that call them.
 
-use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+use counterpart_model::rpc::{Input as Sent, Method, Output, Service};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
 use crate::print::docs::Paragraphs;
@@ -24,7 +24,7 @@ impl Delegation {
     const ARC: Self = Self { bound: "Handlers", ty: "::std::sync::Arc<H>", receiver: "&**self" };
 }
 
-pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+pub(super) fn server_sheet(input: Input<'_>, service: &Service) -> Sheet {
     let mut sheet = sheet(input, &format!("The server for the `{}` service.", service.name.wire));
     print_uses(input, service, &mut sheet);
     print_handlers(input, service, &mut sheet);
@@ -35,7 +35,7 @@ pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet
     sheet
 }
 
-fn print_uses(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_uses(input: Input<'_>, service: &Service, sheet: &mut Sheet) {
     let mut uses = shared_uses(input, service);
     if !service.methods.is_empty() {
         // Build script output may be compiled with an edition whose prelude has no `Future`.
@@ -47,7 +47,7 @@ fn print_uses(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
     uses.print(sheet);
 }
 
-fn print_handlers(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_handlers(input: Input<'_>, service: &Service, sheet: &mut Sheet) {
     let summary = format!("Handlers for every method in the `{}` service.", service.name.wire);
 
     sheet.record_trait("Handlers");
@@ -69,7 +69,7 @@ fn print_handlers(input: Input<'_>, service: &StandardService, sheet: &mut Sheet
     );
 }
 
-fn print_partial_handlers(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_partial_handlers(input: Input<'_>, service: &Service, sheet: &mut Sheet) {
     sheet.blank();
     sheet.trait_docs(Paragraphs::sentence(
         "Implement this instead of [`Handlers`] to serve only some methods. The rest respond with \
@@ -91,13 +91,13 @@ fn print_partial_handlers(input: Input<'_>, service: &StandardService, sheet: &m
 }
 
 /// Prints a trait's `Implements` type, if the contract has published versions.
-fn print_version(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_version(input: Input<'_>, service: &Service, sheet: &mut Sheet) {
     if input.options.evolution.is_some() {
         sheet.required_version(&input.contract.version.rust, &service.version_trait);
     }
 }
 
-fn print_unimplemented_method(method: &StandardMethod, sheet: &mut Sheet) {
+fn print_unimplemented_method(method: &Method, sheet: &mut Sheet) {
     let name = method.name.rust.trim_start_matches("r#");
     let signature = handler_signature(method);
     let arguments = handler_arguments(method);
@@ -116,7 +116,7 @@ fn print_unimplemented_method(method: &StandardMethod, sheet: &mut Sheet) {
 
 fn print_delegation(
     input: Input<'_>,
-    service: &StandardService,
+    service: &Service,
     delegation: Delegation,
     sheet: &mut Sheet,
 ) {
@@ -141,7 +141,7 @@ fn print_delegation(
     );
 }
 
-fn print_delegating_method(method: &StandardMethod, delegation: Delegation, sheet: &mut Sheet) {
+fn print_delegating_method(method: &Method, delegation: Delegation, sheet: &mut Sheet) {
     let Delegation { bound, receiver, .. } = delegation;
     let name = &method.name.rust;
     let signature = handler_signature(method);
@@ -158,7 +158,7 @@ fn print_delegating_method(method: &StandardMethod, delegation: Delegation, shee
     );
 }
 
-fn handler_signature(method: &StandardMethod) -> String {
+fn handler_signature(method: &Method) -> String {
     let name = &method.name.rust;
     let request = rust_type::message(method.input.message());
     let response = rust_type::message(method.output.message());
@@ -182,7 +182,7 @@ fn handler_signature(method: &StandardMethod) -> String {
 }
 
 /// Returns the names of the parameters that follow `self` in [`handler_signature`].
-fn handler_arguments(method: &StandardMethod) -> &'static str {
+fn handler_arguments(method: &Method) -> &'static str {
     match (&method.input, &method.output) {
         (Sent::One(_), Output::One(_)) => "call, request",
         (Sent::Stream(_), Output::One(_)) => "call, requests",
@@ -191,7 +191,7 @@ fn handler_arguments(method: &StandardMethod) -> &'static str {
     }
 }
 
-fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_routes(input: Input<'_>, service: &Service, sheet: &mut Sheet) {
     let service_name = string(&service.name.wire);
 
     sheet.blank();
@@ -219,7 +219,7 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
 }
 
 /// Prints a line such as `"AddBook" => unary add_book validated,`.
-fn print_route(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
+fn print_route(input: Input<'_>, method: &Method, sheet: &mut Sheet) {
     let rpc = string(&method.name.wire);
     let kind = call_kind(method);
     let effect = if method.is_read() { " read" } else { "" };
@@ -232,6 +232,6 @@ fn print_route(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     sheet.line(format!("{rpc} => {kind} {handler} {check}{effect},"));
 }
 
-fn request_check(input: Input<'_>, method: &StandardMethod) -> RequestCheck {
+fn request_check(input: Input<'_>, method: &Method) -> RequestCheck {
     RequestCheck::of(input.contract, method.input.message(), method.validation)
 }

@@ -2,8 +2,7 @@
 
 use counterpart_model::rpc::{Code, RetryRule};
 
-use super::Input;
-use super::folder::{ServiceFolder, sheet};
+use super::{Input, ServiceFolder, sheet};
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;

@@ -1,18 +1,17 @@
 //! A strict service's `server` module: its trait, and the adapter that serves it.
 
-use counterpart_model::rpc::{Contract, Input as Sent, Method, Output};
+use counterpart_model::rpc::{Contract, Input as Sent, Output, StrictMethod};
 
 use super::error::error_type;
-use super::field_guards::print_setter;
-use super::folder::{ServiceFolder, sheet};
-use super::validation::RequestCheck;
-use super::{Input, rust_type, transport};
+use super::{Input, ServiceFolder, rust_type, sheet, transport};
 use crate::context::outline::Outline;
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::print::uses::Uses;
 use crate::print::{NO_WRAP, Sheet, template};
+use crate::rpc::field_guards::print_setter;
+use crate::rpc::validation::RequestCheck;
 
 pub(super) fn server_file(
     input: Input<'_>,
@@ -74,7 +73,7 @@ fn print_trait(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) 
     );
 }
 
-fn handler_signature(contract: &Contract, method: &Method) -> String {
+fn handler_signature(contract: &Contract, method: &StrictMethod) -> String {
     let message = rust_type::message(method.input.message());
     let request = match &method.input {
         Sent::One(_) => format!("request: {message}"),
@@ -144,7 +143,12 @@ fn print_adapter(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet
     );
 }
 
-fn print_route(input: Input<'_>, folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) {
+fn print_route(
+    input: Input<'_>,
+    folder: &ServiceFolder<'_>,
+    method: &StrictMethod,
+    sheet: &mut Sheet,
+) {
     let service = &folder.service.name;
     let path = string(&format!("/{}/{}", service.wire, method.name.wire));
     let handler = format!("{}::{}", service.rust, method.name.rust);

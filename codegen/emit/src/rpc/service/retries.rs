@@ -1,15 +1,15 @@
 //! A client's `with_retries` method, and the constants that name its methods in a retry policy.
 
-use counterpart_model::rpc::{Idempotency, Input, StandardMethod, StandardService};
+use counterpart_model::rpc::{Idempotency, Input, Method, Service};
 
 use super::client::{free_name, path_literal};
 use crate::print::docs::one_line;
 use crate::print::{NO_WRAP, Sheet, template};
 
 /// Prints `with_retries`, which adds the proto's idempotent methods to the caller's policy.
-pub(super) fn print_with_retries(service: &StandardService, sheet: &mut Sheet) {
+pub(super) fn print_with_retries(service: &Service, sheet: &mut Sheet) {
     let with_retries = free_name(service, "with_retries");
-    let is_idempotent = |method: &&StandardMethod| method.idempotency != Idempotency::Unknown;
+    let is_idempotent = |method: &&Method| method.idempotency != Idempotency::Unknown;
     template!(
         sheet,
         "
@@ -29,7 +29,7 @@ pub(super) fn print_with_retries(service: &StandardService, sheet: &mut Sheet) {
 }
 
 /// Prints the constants. They're only on the default `Client`, so using one needs no type argument.
-pub(super) fn print_method_names(service: &StandardService, sheet: &mut Sheet) {
+pub(super) fn print_method_names(service: &Service, sheet: &mut Sheet) {
     if retryable_methods(service).next().is_none() {
         return;
     }
@@ -48,7 +48,7 @@ pub(super) fn print_method_names(service: &StandardService, sheet: &mut Sheet) {
     );
 }
 
-fn print_constant(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {
+fn print_constant(service: &Service, method: &Method, sheet: &mut Sheet) {
     let rpc = one_line(&method.name.wire);
     let name = constant_name(service, method);
     let path = path_literal(service, method);
@@ -61,10 +61,10 @@ fn print_constant(service: &StandardService, method: &StandardMethod, sheet: &mu
     );
 }
 
-fn retryable_methods(service: &StandardService) -> impl Iterator<Item = &StandardMethod> {
+fn retryable_methods(service: &Service) -> impl Iterator<Item = &Method> {
     service.methods.iter().filter(|method| matches!(method.input, Input::One(_)))
 }
 
-fn constant_name(service: &StandardService, method: &StandardMethod) -> String {
+fn constant_name(service: &Service, method: &Method) -> String {
     free_name(service, &method.client_function.trim_start_matches("r#").to_uppercase())
 }

@@ -1,13 +1,17 @@
-//! Services of gRPC and their methods.
+//! Strict services, which have the `counterpart.v1.service` option. Their errors have a message of
+//! the contract, and their methods have versions.
+
+mod error;
 
 use std::time::Duration;
 
-use crate::rpc::{Code, Problems, TypeName};
+pub use self::error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
+use crate::rpc::{Input, Output, TypeName};
 use crate::{Docs, Name, Origin};
 
-/// A service. It becomes one trait.
+/// A strict service. It becomes one trait.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Service {
+pub struct StrictService {
     /// Its full name, and the trait: `provider.v1.Provider`, `Provider`.
     pub name: Name,
     pub package: String,
@@ -22,12 +26,12 @@ pub struct Service {
     pub docs: Docs,
     pub origin: Origin,
     pub problems: Problems,
-    pub methods: Vec<Method>,
+    pub methods: Vec<StrictMethod>,
 }
 
-impl Service {
+impl StrictService {
     /// The error codes of a method, in the order in which it lists them.
-    pub fn codes<'a>(&'a self, method: &'a Method) -> impl Iterator<Item = &'a Code> {
+    pub fn codes<'a>(&'a self, method: &'a StrictMethod) -> impl Iterator<Item = &'a Code> {
         method.errors.iter().filter_map(|at| self.problems.codes.get(*at))
     }
 }
@@ -53,7 +57,7 @@ impl Effect {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Method {
+pub struct StrictMethod {
     pub name: Name,
     /// Begins the names of the method's types: `ValidateConfig`.
     pub pascal: String,
@@ -74,39 +78,6 @@ pub struct Method {
     pub output: Output,
     pub docs: Docs,
     pub origin: Origin,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Input {
-    One(TypeName),
-    Stream(TypeName),
-}
-
-impl Input {
-    pub const fn message(&self) -> &TypeName {
-        match self {
-            Self::One(message) | Self::Stream(message) => message,
-        }
-    }
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Output {
-    One(TypeName),
-    /// A stream whose messages follow no further rules.
-    Stream(TypeName),
-    /// A stream of numbered events. The first is `started`, and the last is `done`, which occurs
-    /// once.
-    Events(Box<Events>),
-}
-
-impl Output {
-    pub const fn message(&self) -> &TypeName {
-        match self {
-            Self::One(message) | Self::Stream(message) => message,
-            Self::Events(events) => &events.message,
-        }
-    }
 }
 
 /// The message of an event stream.

@@ -1,25 +1,25 @@
-//! Services whose errors are the standard statuses of gRPC, as those of protos without our options
-//! are.
+//! Ordinary services, whose errors are gRPC's standard statuses. The manual and the runtime call
+//! them standard services.
 
 use std::time::Duration;
 
-use crate::rpc::{Input, Output, TypeName, Validation};
+use crate::rpc::{Events, TypeName, Validation};
 use crate::{Docs, Name, Origin};
 
 /// A service. It becomes a module with a trait, a client, and an error type for each method.
 #[derive(Debug, Clone, PartialEq)]
-pub struct StandardService {
+pub struct Service {
     /// Its full name, and that of its module: `etcdserverpb.KV`, `kv`.
     pub name: Name,
     /// The trait in the module `version` that accepts the versions for its handlers.
     pub version_trait: String,
     pub docs: Docs,
     pub origin: Origin,
-    pub methods: Vec<StandardMethod>,
+    pub methods: Vec<Method>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct StandardMethod {
+pub struct Method {
     /// The method, and its handler: `LeaseGrant`, `lease_grant`.
     pub name: Name,
     /// The function of the client. It differs from the handler if every client has a function of
@@ -45,12 +45,45 @@ pub struct StandardMethod {
     pub origin: Origin,
 }
 
-impl StandardMethod {
+impl Method {
     /// Returns true if the contract says that the method changes nothing.
     pub fn is_read(&self) -> bool {
         let has_only_gets = !self.bindings.is_empty()
             && self.bindings.iter().all(|binding| binding.http_method == "GET");
         has_only_gets || self.idempotency == Idempotency::NoSideEffects
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Input {
+    One(TypeName),
+    Stream(TypeName),
+}
+
+impl Input {
+    pub const fn message(&self) -> &TypeName {
+        match self {
+            Self::One(message) | Self::Stream(message) => message,
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Output {
+    One(TypeName),
+    /// A stream whose messages follow no further rules.
+    Stream(TypeName),
+    /// A stream of numbered events. The first is `started`, and the last is `done`, which occurs
+    /// once.
+    Events(Box<Events>),
+}
+
+impl Output {
+    pub const fn message(&self) -> &TypeName {
+        match self {
+            Self::One(message) | Self::Stream(message) => message,
+            Self::Events(events) => &events.message,
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! A standard service's client.
 
-use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+use counterpart_model::rpc::{Input as Sent, Method, Output, Service};
 
 use super::paging::print_pagers;
 use super::retries::{print_method_names, print_with_retries};
@@ -12,7 +12,7 @@ use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
 use crate::rpc::descriptors::MESSAGE_SIZES;
 
-pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+pub(super) fn client_sheet(input: Input<'_>, service: &Service) -> Sheet {
     let mut sheet = sheet(input, &format!("The client for the `{}` service.", service.name.wire));
     shared_uses(input, service).print(&mut sheet);
     print_client(input, service, &mut sheet);
@@ -23,12 +23,12 @@ pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet
 }
 
 /// Returns a name for an additional client method. The service's own methods keep their names.
-pub(super) fn free_name(service: &StandardService, name: &str) -> String {
+pub(super) fn free_name(service: &Service, name: &str) -> String {
     with_suffix(name, "_", |name| has_method(service, name))
 }
 
 /// Returns the expression that describes a method to the runtime.
-pub(super) fn runtime_method(service: &StandardService, method: &StandardMethod) -> String {
+pub(super) fn runtime_method(service: &Service, method: &Method) -> String {
     let path = path_literal(service, method);
     match method.timeout.map(|timeout| timeout.as_secs()) {
         Some(seconds) => format!("counterpart_grpc::method!({path} within {seconds})"),
@@ -37,22 +37,22 @@ pub(super) fn runtime_method(service: &StandardService, method: &StandardMethod)
 }
 
 /// Returns `"/package.Service/Method"` as a Rust literal.
-pub(in crate::rpc) fn path_literal(service: &StandardService, method: &StandardMethod) -> String {
+pub(in crate::rpc) fn path_literal(service: &Service, method: &Method) -> String {
     string(&format!("/{}/{}", service.name.wire, method.name.wire))
 }
 
 /// Prints `#[deprecated]` if the proto deprecates the method.
-pub(super) fn print_deprecated(method: &StandardMethod, sheet: &mut Sheet) {
+pub(super) fn print_deprecated(method: &Method, sheet: &mut Sheet) {
     if method.deprecated {
         sheet.line("#[deprecated]");
     }
 }
 
-fn has_method(service: &StandardService, name: &str) -> bool {
+fn has_method(service: &Service, name: &str) -> bool {
     service.methods.iter().any(|method| method.client_function == name)
 }
 
-fn print_client(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_client(input: Input<'_>, service: &Service, sheet: &mut Sheet) {
     let summary = format!("A client for the `{}` service.", service.name.wire);
     let for_version = if input.options.evolution.is_some() { " for version::Current" } else { "" };
     let limit_method = free_name(service, "with_decoded_limit");
@@ -76,7 +76,7 @@ fn print_client(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
     );
 }
 
-fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {
+fn print_method(service: &Service, method: &Method, sheet: &mut Sheet) {
     let message = rust_type::message(method.input.message());
     let (parameter, argument) = match &method.input {
         Sent::One(_) => (
@@ -116,7 +116,7 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
 }
 
 /// Prints the forwarding methods and `with_retries`.
-fn print_upstream_methods(service: &StandardService, sheet: &mut Sheet) {
+fn print_upstream_methods(service: &Service, sheet: &mut Sheet) {
     let has_response_streams =
         service.methods.iter().any(|method| !matches!(method.output, Output::One(_)));
     let protocol = Protocol::Grpc { has_response_streams };

@@ -2,9 +2,7 @@
 
 use counterpart_model::rpc::{Cardinality, Code, Detail, OutcomeNumbers};
 
-use super::Input;
-use super::folder::{ServiceFolder, sheet};
-use super::rust_type;
+use super::{Input, ServiceFolder, rust_type, sheet};
 use crate::options::File;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};

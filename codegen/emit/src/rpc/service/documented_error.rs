@@ -83,14 +83,14 @@ fn print_downcast(variant: &str, sheet: &mut Sheet) {
 
 /// Returns the errors that at least one method can report.
 fn method_errors(contract: &Contract) -> Vec<&DeclaredError> {
-    let methods = contract.standard_services.iter().flat_map(|service| &service.methods);
+    let methods = contract.services.iter().flat_map(|service| &service.methods);
     let indices: BTreeSet<_> = methods.flat_map(|method| method.errors.iter().flatten()).collect();
     indices.into_iter().filter_map(|index| contract.errors.get(*index)).collect()
 }
 
 fn has_service(contract: &Contract, module: &str) -> bool {
-    contract.standard_services.iter().any(|service| service.name.rust == module)
-        || contract.services.iter().any(|service| service.snake == module)
+    contract.services.iter().any(|service| service.name.rust == module)
+        || contract.strict_services.iter().any(|service| service.snake == module)
 }
 
 /// Returns true if glob imports could make `name` ambiguous with one of the contract's types.
@@ -98,7 +98,7 @@ fn has_type(contract: &Contract, name: &str) -> bool {
     let messages = contract.messages.iter().map(|one| &one.name.rust);
     let enums = contract.enums.iter().map(|one| &one.name.rust);
     let errors = contract.errors.iter().map(|one| &one.name);
-    let methods = contract.standard_services.iter().flat_map(|service| &service.methods);
+    let methods = contract.services.iter().flat_map(|service| &service.methods);
     let mut paths = messages.chain(enums).chain(errors).chain(methods.map(|one| &one.error_type));
     paths.any(|path| path.rsplit("::").next() == Some(name))
 }

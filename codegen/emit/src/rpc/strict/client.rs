@@ -1,10 +1,9 @@
 //! A strict service's `client` module.
 
-use counterpart_model::rpc::{Input as Sent, Method, Output};
+use counterpart_model::rpc::{Input as Sent, Output, StrictMethod};
 
 use super::error::error_type;
-use super::folder::{ServiceFolder, sheet};
-use super::{Input, rust_type, transport};
+use super::{Input, ServiceFolder, rust_type, sheet, transport};
 use crate::options::File;
 use crate::package::version::version_parameter_docs;
 use crate::print::docs::{Paragraphs, one_line};
@@ -106,7 +105,7 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
     );
 }
 
-fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) {
+fn print_method(folder: &ServiceFolder<'_>, method: &StrictMethod, sheet: &mut Sheet) {
     let message = rust_type::message(method.input.message());
     let (argument, ty) = match &method.input {
         Sent::One(_) => ("request", message),

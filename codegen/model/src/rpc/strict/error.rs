@@ -1,4 +1,4 @@
-//! Error codes of gRPC services, and the message that carries them.
+//! Error codes of strict services, and the message that carries them.
 
 use crate::rpc::{Field, TypeName};
 use crate::{Docs, Name, Origin};

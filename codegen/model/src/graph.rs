@@ -129,25 +129,3 @@ impl Search<'_> {
         self.found.push(component);
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::circles;
-
-    #[test]
-    fn only_cycles_are_found() {
-        let edges = vec![vec![1], vec![2], vec![0, 3], vec![3], vec![0]];
-        let mut found = circles(&[0, 1, 2, 3, 4], &edges);
-        found.sort();
-        assert_eq!(found, [vec![0, 1, 2], vec![3]]);
-        assert_eq!(circles(&[0, 1, 4], &edges), Vec::<Vec<usize>>::new());
-    }
-
-    #[test]
-    fn a_long_chain_needs_no_stack() {
-        let length = 200_000;
-        let edges: Vec<Vec<usize>> = (0..length).map(|node| vec![(node + 1) % length]).collect();
-        let nodes: Vec<usize> = (0..length).collect();
-        assert_eq!(circles(&nodes, &edges).len(), 1);
-    }
-}

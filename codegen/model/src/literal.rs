@@ -99,21 +99,3 @@ fn write_string(text: &str, out: &mut String) {
     out.push_str(rest);
     out.push('"');
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn json_text() {
-        let value = Literal::Object(vec![
-            (
-                "a\"b".to_owned(),
-                Literal::Array(vec![Literal::Null, Literal::Boolean(true), Literal::Integer(-3)]),
-            ),
-            ("n".to_owned(), Literal::Number("1.50".to_owned())),
-            ("s".to_owned(), Literal::String("\u{1}\n".to_owned())),
-        ]);
-        assert_eq!(value.to_json(), r#"{"a\"b":[null,true,-3],"n":1.50,"s":"\u0001\n"}"#);
-    }
-}

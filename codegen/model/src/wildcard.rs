@@ -12,23 +12,3 @@ pub fn is_match(pattern: &str, text: &str) -> bool {
         .try_fold(between, |text, part| text.split_once(part).map(|(_, after)| after))
         .is_some()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_star_matches_any_text() {
-        for (pattern, text, expected) in [
-            ("/a", "/a/b", false),
-            ("/a/*", "/a/b/c", true),
-            ("/a/**", "/a/b", true),
-            ("/a/*", "/ab", false),
-            ("*.v1*dev*", "x.v1development", true),
-            ("*b*a*", "ab", false),
-            ("ab*ba", "aba", false),
-        ] {
-            assert_eq!(is_match(pattern, text), expected, "{pattern} {text}");
-        }
-    }
-}

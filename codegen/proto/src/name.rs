@@ -99,20 +99,3 @@ fn sanitized(name: String) -> String {
         _ => without_leading_digit(name),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn names_are_those_of_prost() {
-        assert_eq!(snake("type"), "r#type");
-        assert_eq!(snake("PlanID2"), "plan_id2");
-        assert_eq!(variant("Tier", "TIER_CERTIFIED"), "Certified");
-        assert_eq!(variant("Tier", "TIERED"), "Tiered");
-        assert_eq!(variant("Level", "LEVEL_SELF"), "Self_");
-        assert_eq!(short_value("ErrorCode", "ERROR_CODE_NOT_FOUND"), "NOT_FOUND");
-        assert_eq!(short_value("ErrorCode", "NOT_FOUND"), "NOT_FOUND");
-        assert_eq!(method("New"), "new_");
-    }
-}

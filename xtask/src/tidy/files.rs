@@ -38,6 +38,16 @@ pub(super) fn check() -> Vec<String> {
     findings
 }
 
+/// Returns true for a source file of a package whose only target in `src` has no unit tests.
+fn is_in_untested_library(path: &Path) -> bool {
+    let Some(sources) = path.ancestors().find(|folder| folder.ends_with("src")) else {
+        return false;
+    };
+    let manifest =
+        std::fs::read_to_string(sources.with_file_name("Cargo.toml")).unwrap_or_default();
+    manifest.contains("[lib]\ntest = false") && !sources.join("main.rs").exists()
+}
+
 fn hand_written(path: &Path, text: &str) -> Vec<String> {
     let mut findings = Vec::new();
     // Compile-fail cases are fragments of files, and the table that lists them describes them.
@@ -45,6 +55,9 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
         path.components().any(|part| part.as_os_str() == "fixtures" || part.as_os_str() == "cases");
     if !fragment && !text.starts_with("//!") {
         findings.push("the first line must name the subject of the file (`//! …`)".to_owned());
+    }
+    if text.lines().any(|line| line.trim() == "#[test]") && is_in_untested_library(path) {
+        findings.push("the library has `test = false`, so move these tests to `tests/`".to_owned());
     }
     let runtime = path
         .components()

@@ -110,20 +110,3 @@ fn singular(word: &str) -> String {
         .find_map(|(plural, singular)| Some(format!("{}{singular}", word.strip_suffix(plural)?)));
     replaced.filter(|singular| singular.len() > 1).unwrap_or_else(|| word.to_owned())
 }
-
-#[cfg(test)]
-mod tests {
-    use super::singular;
-
-    #[test]
-    fn singulars() {
-        let plurals = "hostAliases scrapeClasses shardStatuses policies matches caches prefixes \
-                       databases podIDs ingress tls env s";
-        let singulars: Vec<String> = plurals.split(' ').map(singular).collect();
-        assert_eq!(
-            singulars.join(" "),
-            "hostAlias scrapeClass shardStatus policy match cache prefix database podID ingress \
-             tls env s"
-        );
-    }
-}

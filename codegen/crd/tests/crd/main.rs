@@ -7,6 +7,7 @@ mod cel;
 mod diff;
 mod evolution;
 mod inputs;
+mod patterns;
 mod types;
 
 use counterpart_crd::{KubernetesVersion, Model, Settings, definitions_at, emit_for_version, load};

@@ -116,3 +116,16 @@ fn each_type_names_its_place_in_the_schema() {
     }
     assert!(output.file("Cargo.toml").contains("schemars = [\"counterpart-kube/schemars\"]"));
 }
+
+#[test]
+fn an_item_is_named_after_the_singular_of_its_list() {
+    let plurals = "hostAliases scrapeClasses shardStatuses policies matches caches prefixes \
+                   databases podIDs ingress tls env s";
+    let singulars = "HostAlias ScrapeClass ShardStatus Policy Match Cache Prefix Database PodId \
+                     Ingress Tls Env S";
+    for (plural, singular) in plurals.split(' ').zip(singulars.split(' ')) {
+        let item = "{ type: object, properties: { size: { type: integer } } }";
+        let found = declarations(&format!("{plural}: {{ type: array, items: {item} }}"));
+        assert!(found.contains(&format!("{singular}>")), "{plural}: {found}");
+    }
+}

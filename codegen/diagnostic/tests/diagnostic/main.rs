@@ -1,4 +1,6 @@
-//! Tests of the list of codes and of rendered diagnostics.
+//! Tests of the codes, of rendered diagnostics, and of the helpers for their text.
 
 mod codes;
 mod render;
+mod suggest;
+mod text;

@@ -31,16 +31,3 @@ pub fn yaml_documents(text: &str) -> Vec<Range<usize>> {
     documents.extend(has_content.then_some(start..at));
     documents
 }
-
-#[cfg(test)]
-mod tests {
-    use super::yaml_documents;
-
-    #[test]
-    fn markers_separate_documents() {
-        let text = "\u{feff}# licence\n%YAML 1.2\n---\na: |\n  ---\n----: 1\n--- # empty\r\n--- { b: 2 }\n...\nc: 3\n---";
-        let documents: Vec<&str> =
-            yaml_documents(text).into_iter().map(|range| &text[range]).collect();
-        assert_eq!(documents, ["---\na: |\n  ---\n----: 1\n", "--- { b: 2 }\n", "c: 3\n"]);
-    }
-}

@@ -125,26 +125,3 @@ pub(super) fn absolute(base: &str, reference: &str) -> String {
     }
     format!("{scheme}://{host}/{}", segments.join("/"))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn references_apply_to_their_base() {
-        let base = "https://example.com/schemas/pet.json";
-        assert_eq!(absolute(base, "cat.json"), "https://example.com/schemas/cat.json");
-        assert_eq!(absolute(base, "../cat.json"), "https://example.com/cat.json");
-        assert_eq!(absolute(base, "/cat.json"), "https://example.com/cat.json");
-        assert_eq!(absolute(base, "//example.org/cat.json"), "https://example.org/cat.json");
-        assert_eq!(absolute(base, "urn:cat"), "urn:cat");
-        assert_eq!(absolute(base, ""), base);
-        assert_eq!(absolute("https://example.com", "cat.json"), "https://example.com/cat.json");
-        assert_eq!(
-            absolute("https://example.com/a/", "cat.json"),
-            "https://example.com/a/cat.json"
-        );
-        assert_eq!(absolute(base, "../../a/./b/../cat"), "https://example.com/a/cat");
-        assert_eq!(Path::new(&absolute("api/openapi.yaml", "cat.json")), Path::new("api/cat.json"));
-    }
-}

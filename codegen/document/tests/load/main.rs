@@ -11,6 +11,7 @@ mod places;
 mod resolve;
 mod swagger;
 mod truncation;
+mod yaml;
 
 use counterpart_diagnostic::render::{Style, text};
 use counterpart_diagnostic::{Diagnostics, Sources};

@@ -269,3 +269,76 @@ fn hostile_references() {
         )
     }));
 }
+
+/// Returns true if a reference is refused as a URI, rather than looked up as a file.
+fn is_remote(reference: &str) -> bool {
+    let found = leads("3.0.3", &format!("{{ A: {{ $ref: '{reference}' }} }}"));
+    found.is_err_and(|error| error.contains("is not downloaded"))
+}
+
+#[test]
+fn a_reference_is_divided_at_the_hash() {
+    for text in ["https://example.com/a.yaml", "//example.com/a.yaml", "urn:uuid:1"] {
+        assert!(is_remote(text), "{text}");
+    }
+    for text in ["#/components", "", "a.yaml#/b", "#/urn:a", "c:/a.yaml"] {
+        assert!(!is_remote(text), "{text}");
+    }
+}
+
+#[test]
+fn two_leading_slashes_of_either_kind_are_remote() {
+    for text in [r"\\host\a", r"/\host/a", r"\/host", "%2F%2fhost", "%5C%5Chost", r"\??\UNC\a"] {
+        assert!(is_remote(text), "{text}");
+    }
+    for text in ["/a", r"\a", "%2Fa", "a//b", "%252F%252Fa"] {
+        assert!(!is_remote(text), "{text}");
+    }
+}
+
+#[test]
+fn a_path_starts_at_the_folder_of_the_referrer() {
+    for (referrer, file, path) in [
+        ("api/openapi.yaml", "schemas/pet.yaml", "api/schemas/pet.yaml"),
+        ("api/schemas/pet.yaml", "../common.yaml", "api/common.yaml"),
+        ("api/openapi.yaml", "./a/../b.yaml", "api/b.yaml"),
+        ("openapi.yaml", "../b.yaml", "../b.yaml"),
+        ("../openapi.yaml", "../b.yaml", "../../b.yaml"),
+        ("openapi.yaml", "/../a/b.yaml", "/a/b.yaml"),
+        ("openapi.yaml", "my%20pet.yaml", "my pet.yaml"),
+        ("openapi.yaml", "a%7Bid%7d-%C3%BC.yaml", "a{id}-ü.yaml"),
+        // If the encoding is invalid, `%` stands for itself.
+        ("openapi.yaml", "%C3.yaml", "%C3.yaml"),
+        ("openapi.yaml", "a%20%4", "a%20%4"),
+        ("openapi.yaml", "a%20%zz.yaml", "a%20%zz.yaml"),
+    ] {
+        for version in ["3.0.3", "3.1.0"] {
+            let root = format!(
+                "openapi: {version}\ncomponents: {{ schemas: {{ A: {{ $ref: '{file}' }} }} }}"
+            );
+            let contract = Contract::new(&[(referrer, &root), (path, "type: object")]);
+            let found = contract.leads("/components/schemas/A", Position::Schema);
+            assert_eq!(found, Ok(format!("{path}#")), "{file}");
+        }
+    }
+}
+
+#[test]
+fn references_apply_to_their_base() {
+    let pet = "https://example.com/schemas/pet.json";
+    for (base, reference, id) in [
+        (pet, "cat.json", "https://example.com/schemas/cat.json"),
+        (pet, "../cat.json", "https://example.com/cat.json"),
+        (pet, "/cat.json", "https://example.com/cat.json"),
+        (pet, "//example.org/cat.json", "https://example.org/cat.json"),
+        (pet, "urn:cat", "urn:cat"),
+        (pet, "../../a/./b/../cat", "https://example.com/a/cat"),
+        ("https://example.com", "cat.json", "https://example.com/cat.json"),
+        ("https://example.com/a/", "cat.json", "https://example.com/a/cat.json"),
+    ] {
+        let schemas =
+            format!("{{ A: {{ $id: '{base}', $ref: '{reference}' }}, B: {{ $id: '{id}' }} }}");
+        let expected = "openapi.yaml#/components/schemas/B".to_owned();
+        assert_eq!(leads("3.1.0", &schemas), Ok(expected), "{reference}");
+    }
+}

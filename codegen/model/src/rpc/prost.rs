@@ -59,22 +59,3 @@ pub fn primitive_type(full_name: &str) -> Option<&'static str> {
         _ => return None,
     })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::path_matches;
-
-    #[test]
-    fn paths_match_whole_parts_at_either_end() {
-        for path in
-            [".", ".shop", ".shop.Order", ".shop.Order.id", "id", "Order.id", "shop.Order.id"]
-        {
-            assert!(path_matches(path, "shop.Order.id"), "{path}");
-        }
-        for path in
-            ["", "..", ".sho", ".shop.", ".Order.id", "shop", "Order", "der.id", ".shop.Order.id.x"]
-        {
-            assert!(!path_matches(path, "shop.Order.id"), "{path}");
-        }
-    }
-}

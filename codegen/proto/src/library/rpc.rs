@@ -87,37 +87,3 @@ fn message((name, fields): Fields, inner: &str) -> String {
     let fields = fields.iter().zip(1..).map(|(field, number)| format!("{field} = {number};"));
     format!("message {name} {{ {inner} {} }}", fields.collect::<String>())
 }
-
-#[cfg(test)]
-mod tests {
-    use prost::Message as _;
-    use prost_types::FileDescriptorSet;
-    use protox::file::FileResolver;
-
-    use super::*;
-
-    struct BuiltIn;
-
-    impl FileResolver for BuiltIn {
-        fn open_file(&self, name: &str) -> Result<File, protox::Error> {
-            crate::library::built_in_file(name).ok_or_else(|| protox::Error::file_not_found(name))
-        }
-    }
-
-    #[test]
-    fn the_messages_are_those_of_tonic() {
-        let tonic = FileDescriptorSet::decode(tonic_types::pb::FILE_DESCRIPTOR_SET).unwrap();
-        let tonic: Vec<_> =
-            tonic.file.iter().filter(|file| file.package() == "google.rpc").collect();
-        assert_eq!(tonic.len(), 2);
-
-        for expected in tonic {
-            let name = format!("google/rpc/{}", expected.name().rsplit('/').next().unwrap());
-            let mut compiler = protox::Compiler::with_file_resolver(BuiltIn);
-            let own = compiler.open_file(&name).unwrap().file_descriptor_set().file.remove(0);
-
-            assert_eq!(own.message_type, expected.message_type);
-            assert_eq!(own.dependency, expected.dependency);
-        }
-    }
-}

@@ -160,7 +160,7 @@ fn closed_enum(field: &FieldDescriptor) -> Option<ClosedEnum> {
 }
 
 /// Returns these messages and all that they can contain, including map entries.
-fn reachable(roots: impl Iterator<Item = MessageDescriptor>) -> Messages {
+pub(super) fn reachable(roots: impl Iterator<Item = MessageDescriptor>) -> Messages {
     let mut waiting: Vec<_> = roots.collect();
     let mut found = Messages::new();
     while let Some(message) = waiting.pop() {
@@ -173,19 +173,4 @@ fn reachable(roots: impl Iterator<Item = MessageDescriptor>) -> Messages {
 
 fn key(field: &FieldDescriptor) -> (String, u32) {
     (field.parent_message().full_name().to_owned(), field.number())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::is_create;
-
-    #[test]
-    fn only_methods_that_cannot_update_are_creates() {
-        for name in ["Create", "CreateBook", "CreateOrder", "BatchCreateBooks", "createBook"] {
-            assert!(is_create(name), "{name}");
-        }
-        for name in ["CreateOrUpdate", "BatchCreateOrUpdate", "CreatedBooks", "GetOrCreate"] {
-            assert!(!is_create(name), "{name}");
-        }
-    }
 }

@@ -146,33 +146,3 @@ fn digit_patterns(mut low: i128, high: i128) -> Vec<String> {
     }
     patterns
 }
-
-#[cfg(test)]
-mod tests {
-    use counterpart_model::rpc::{RuleGroup, Scalar};
-
-    use super::*;
-
-    fn allowed(name: &'static str, arguments: &[i128]) -> Integers {
-        let arguments = arguments.iter().copied().map(Literal::Integer).collect();
-        let rules = vec![Rule { group: RuleGroup::Scalar(Scalar::Int64), name, arguments }];
-        Integers::between(-20, 1234).allowed_by(&ValueRules { rules, ..ValueRules::default() })
-    }
-
-    #[test]
-    fn patterns_have_exactly_the_allowed_numbers() {
-        assert_eq!(
-            allowed("gt", &[0]).pattern(),
-            "([1-9][0-9]{0,2}|1[0-1][0-9]{2}|12[0-2][0-9]{1}|123[0-4])"
-        );
-        assert_eq!(allowed("lte", &[3]).pattern(), "(-([1-9][0-9]{0,0}|1[0-9]{1}|20)|[0-3])");
-        assert_eq!(allowed("gte_lt", &[98, 102]).pattern(), "(9[8-9]|10[0-1])");
-    }
-
-    #[test]
-    fn swapped_bounds_leave_a_gap() {
-        let gap = json!({ "minimum": 5, "maximum": 10 });
-        let expected = json!({ "type": "integer", "minimum": -20, "maximum": 1234, "not": gap });
-        assert_eq!(allowed("gt_lt", &[10, 5]).number_schema(), expected);
-    }
-}

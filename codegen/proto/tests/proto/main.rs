@@ -6,3 +6,4 @@ mod evolution;
 mod fixtures;
 mod inputs;
 mod load;
+mod model;

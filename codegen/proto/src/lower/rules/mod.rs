@@ -26,6 +26,7 @@ use self::cel::{CelReader, Subject};
 use self::field::{FieldReader, Ignore};
 use self::findings::{Findings, Gap};
 use super::Lowering;
+use super::field_guards::reachable;
 use super::selection::Entries;
 use crate::options::{flag, list};
 
@@ -63,14 +64,7 @@ pub(super) fn lower(
 fn messages_in_requests(entries: &Entries) -> BTreeSet<String> {
     let methods =
         entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods);
-    let mut waiting: Vec<_> = methods.map(|method| method.input()).collect();
-    let mut found = BTreeSet::new();
-    while let Some(message) = waiting.pop() {
-        if found.insert(message.full_name().to_owned()) {
-            waiting.extend(message.fields().filter_map(|field| field.kind().as_message().cloned()));
-        }
-    }
-    found
+    reachable(methods.map(|method| method.input())).into_keys().collect()
 }
 
 struct RuleReader<'a> {

@@ -116,7 +116,8 @@ fn test_program(line: &str) -> Option<Suite> {
         kind => format!("--{kind} {}", message["target"]["name"].as_str()?),
     };
     let name = format!("{} {target}", folder.strip_prefix(root()).unwrap_or(folder).display());
-    Some(Suite { name, folder: folder.to_owned(), kind: Kind::Program(executable.into()) })
+    let kind = Kind::Program { path: executable.into(), passed: Vec::new() };
+    Some(Suite { name, folder: folder.to_owned(), kind })
 }
 
 #[cfg(test)]

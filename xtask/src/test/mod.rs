@@ -3,6 +3,7 @@
 //! `CONTRIBUTING.md` describes the tiers of tests.
 
 mod build;
+mod first_run;
 mod part;
 mod report;
 mod sample;
@@ -16,6 +17,7 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use self::build::Selection;
+use self::first_run::FirstRun;
 pub(crate) use self::part::Part;
 use self::suite::{Kind, Suite};
 use crate::components::{self, Component};
@@ -31,6 +33,10 @@ pub(crate) struct Arguments {
     /// `tests/compatibility`, `corpus.tsv` and `camara.tsv`. Five consecutive numbers cover all.
     #[arg(long, value_name = "NUMBER", requires = "all", conflicts_with = "filter")]
     pub(crate) sample: Option<usize>,
+    /// Leave out the tests that have passed in this log of `cargo test`. That run's
+    /// `COUNTERPART_SKIPPED` must be the same path with the extension `skipped`.
+    #[arg(long, value_name = "LOG", conflicts_with = "filter")]
+    pub(crate) after: Option<PathBuf>,
     /// Only run tests whose name contains this text.
     #[arg(long, value_name = "TEXT")]
     pub(crate) filter: Option<String>,
@@ -55,6 +61,15 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     println!("built the tests in {}", report::duration(begun.elapsed()));
 
     suites.retain(|suite| arguments.part.is_none_or(|part| part.contains(&suite.folder)));
+    if let Some(log) = &arguments.after {
+        let first_run = FirstRun::read(log)?;
+        println!("leaving out {} tests that `cargo test` has run", first_run.count());
+        for suite in &mut suites {
+            if let Kind::Program { path, passed } = &mut suite.kind {
+                *passed = first_run.passed_in(path);
+            }
+        }
+    }
     // Rustdoc compiles the examples of all crates before it applies a filter, which would take most
     // of the time.
     if arguments.filter.is_none() && arguments.part.is_none_or(|part| part == Part::Toolkit) {

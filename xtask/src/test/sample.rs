@@ -15,7 +15,7 @@ const STRIDE: usize = 5;
 /// One run of a test program. The default runs all tests with all components.
 #[derive(Debug, Default)]
 pub(super) struct Pass {
-    omitted_tests: Vec<String>,
+    pub(super) omitted_tests: Vec<String>,
     hides_components: bool,
 }
 

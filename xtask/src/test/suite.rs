@@ -26,7 +26,11 @@ pub(super) struct Suite {
 
 #[derive(Debug)]
 pub(super) enum Kind {
-    Program(PathBuf),
+    Program {
+        path: PathBuf,
+        /// The tests to leave out, because they've already passed.
+        passed: Vec<String>,
+    },
     Doctests(Selection),
     /// The public documents in the folder that a variable names, and the table of their results.
     /// Counts as one test.
@@ -68,7 +72,10 @@ impl Suite {
 
         let begun = Instant::now();
         let mut failure = None;
-        for pass in self.passes(arguments.sample)? {
+        for mut pass in self.passes(arguments.sample)? {
+            if let Kind::Program { passed, .. } = &self.kind {
+                pass.omitted_tests.extend_from_slice(passed);
+            }
             let mut command = match self.command(arguments, variables) {
                 Ok(command) => command,
                 Err(variable) => {
@@ -107,11 +114,11 @@ impl Suite {
     fn passes(&self, sample: Option<usize>) -> io::Result<Vec<Pass>> {
         match (&self.kind, sample) {
             // Each change must keep the programs and the data of the releases working.
-            (Kind::Program(program), Some(number)) if !part::is_compatibility(&self.folder) => {
+            (Kind::Program { path, .. }, Some(number)) if !part::is_compatibility(&self.folder) => {
                 // Shift each program by an arbitrary, stable amount. Otherwise one sample would
                 // have every program with a single test.
                 let offset = self.name.len();
-                Ok(sample::passes(program, number.wrapping_add(offset))?.into())
+                Ok(sample::passes(path, number.wrapping_add(offset))?.into())
             }
             _ => Ok(vec![Pass::default()]),
         }
@@ -125,7 +132,7 @@ impl Suite {
     ) -> Result<Command, &'static str> {
         let mut command;
         match &self.kind {
-            Kind::Program(path) => {
+            Kind::Program { path, .. } => {
                 command = Command::new(path);
                 command.args(&arguments.filter);
                 command.arg(format!("--test-threads={}", test_threads(arguments.part)));
@@ -225,7 +232,7 @@ mod tests {
         let suite = Suite {
             name: name.to_owned(),
             folder: folder.clone(),
-            kind: Kind::Program("sh".into()),
+            kind: Kind::Program { path: "sh".into(), passed: Vec::new() },
         };
         let arguments = Arguments { filter: Some(name.to_owned()), ..Arguments::default() };
         suite.run(&arguments, &Variables::new(), &folder).unwrap()

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostics, Sources, codes};
 use counterpart_proto::{Documents, Loaded, Request};
+use counterpart_test_support::components::skip;
 
 /// Loads a fixture. Returns the codes and the text of the diagnostics.
 fn load(name: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
@@ -105,6 +106,9 @@ fn rules_in_cel_are_enforced_or_an_error_names_the_feature() {
     let mut diagnostics = Diagnostics::default();
     let loaded = counterpart_proto::load(&request, &mut Sources::default(), &mut diagnostics);
 
+    if !cfg!(feature = "cel") {
+        skip("the `cel` feature for its other half");
+    }
     let is_enforced = loaded.map(|loaded| loaded.contract.rules.use_cel());
     assert_eq!(is_enforced, cfg!(feature = "cel").then_some(true));
     let names_feature = diagnostics.iter().any(|one| one.message.contains("the `cel` feature"));

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use counterpart_build::{Build, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::render;
-use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::components::{skip, slow_tests};
 use counterpart_test_support::drift::{Expected, Row, VersionError, Workspace, write_if_changed};
 use counterpart_test_support::root;
 use rows::{ROWS, UNVERSIONED_ROWS};
@@ -117,6 +117,9 @@ fn generate_lists_the_changes_that_may_still_compile() {
 }
 
 fn selected_rows() -> impl Iterator<Item = Row> {
+    if !cfg!(feature = "full") {
+        skip("the `full` feature for most of its rows");
+    }
     ROWS.iter().copied().filter(|row| cfg!(feature = "full") || QUICK_ROWS.contains(&row.name))
 }
 

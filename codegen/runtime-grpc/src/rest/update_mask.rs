@@ -1,6 +1,6 @@
 //! Derives the update mask of a `PATCH` request from the properties of its body.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
 
 use prost_reflect::{FieldDescriptor, Value};
 use tonic::Status;
@@ -13,7 +13,7 @@ use super::routes::find_field;
 use crate::json::parser::{Parser, Token};
 use crate::json::read::Reader;
 use crate::json::{Tables, Unknown, is_reserved_name, snake_case};
-use crate::wire::{Content, OpenRecord};
+use crate::wire::{Content, OpenRecord, Records, take_delimited};
 
 /// Returns true if the caller has sent a mask.
 pub(super) fn has_paths(mask: &Value) -> bool {
@@ -44,20 +44,22 @@ pub(super) fn derive(
 ) -> Result<Vec<u8>, Status> {
     let mut paths = Paths { tables, retired: None, has_output_only: false, size: 0, limit };
     let found = paths.visit("", &Scope::of_field(body), &mut json)?;
-    let Paths { retired, has_output_only, .. } = paths;
-    if has_output_only && found.is_empty() && retired.is_none() {
-        let name = mask.json_name();
-        return Err(invalid_body(format_args!(
-            "it only has output-only fields, and `{name}` is empty"
-        )));
-    }
 
     let mut encoded = Vec::new();
     let record = OpenRecord::of(mask, &mut encoded);
-    encoded.extend_from_slice(&found);
+    let start = encoded.len();
+    push_paths(&found.unwrap_or_default().0, &mut Vec::new(), &mut encoded);
+
     // An empty mask would stand for all fields.
-    if let Some(retired) = retired.filter(|_| found.is_empty()) {
-        Content::Delimited(retired.as_bytes()).push(PATHS, &mut encoded);
+    if encoded.len() == start {
+        if let Some(retired) = paths.retired {
+            Content::Delimited(retired.as_bytes()).push(PATHS, &mut encoded);
+        } else if paths.has_output_only {
+            let name = mask.json_name();
+            return Err(invalid_body(format_args!(
+                "it only has output-only fields, and `{name}` is empty"
+            )));
+        }
     }
     record.close(&mut encoded);
     Ok(encoded)
@@ -83,36 +85,30 @@ struct Paths<'t> {
 }
 
 impl Paths<'_> {
-    /// Takes the next value, and returns the records of its paths, sorted by name.
+    /// Takes the next value, and returns its properties unless it's replaced as a whole.
     fn visit(
         &mut self,
         path: &str,
         scope: &Scope,
         json: &mut Parser<'_>,
-    ) -> Result<Vec<u8>, Status> {
+    ) -> Result<Option<Properties>, Status> {
         self.size += path.len();
         if self.size > self.limit {
             return Err(too_large(self.limit));
         }
         if !has_properties(*json) || !has_inner_paths(scope) {
             json.skip()?;
-            let mut record = Vec::new();
-            if !path.is_empty() {
-                Content::Delimited(path.as_bytes()).push(PATHS, &mut record);
-            }
-            return Ok(record);
+            return Ok(None);
         }
 
         let inside =
             |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
-        // As in the message, the last of several properties with one name counts.
-        let mut by_name = BTreeMap::new();
+        let mut properties = Properties::default();
         json.token()?;
         while let Some(name) = json.next_name()? {
             let Scope::Fields(message) = scope else {
-                let key = quoted(&name).into_owned();
-                let records = self.visit(&inside(&key), scope, json)?;
-                by_name.insert(key, records);
+                let key = quoted(&name);
+                properties.push(&key, self.visit(&inside(&key), scope, json)?);
                 continue;
             };
 
@@ -137,9 +133,59 @@ impl Paths<'_> {
                 let checked = reader.read_field(&field, &mut json.clone());
                 checked.map_err(|error| invalid_body(format!("{}: {error}", inside(&name))))?;
             }
-            let records = self.visit(&inside(field.name()), &Scope::of_field(&field), json)?;
-            by_name.insert(field.name().to_owned(), records);
+            let inner = self.visit(&inside(field.name()), &Scope::of_field(&field), json)?;
+            properties.push(field.name(), inner);
         }
-        Ok(by_name.into_values().flatten().collect())
+        Ok(Some(properties))
+    }
+}
+
+/// An object's properties in one buffer, since a map would take many times the text of short keys.
+///
+/// Each name is followed by a record with the inner properties, or with a number where a path ends.
+#[derive(Default)]
+struct Properties(Vec<u8>);
+
+impl Properties {
+    fn push(&mut self, name: &str, inner: Option<Self>) {
+        Content::Delimited(name.as_bytes()).push_bare(&mut self.0);
+        match inner {
+            Some(inner) => Content::Delimited(&inner.0).push(1, &mut self.0),
+            None => Content::Varint(0).push(1, &mut self.0),
+        }
+    }
+}
+
+/// Appends a record for each path in the buffer of [`Properties`], sorted by name. `path` is their
+/// common prefix.
+fn push_paths(properties: &[u8], path: &mut Vec<u8>, out: &mut Vec<u8>) {
+    let property_at = |start: usize| {
+        let mut rest = Records(properties.get(start..)?);
+        let name = take_delimited(&mut rest.0)?;
+        let content = rest.take_numbered(1)?;
+        Some((name, content, properties.len() - rest.0.len()))
+    };
+    let name_at = |start: usize| take_delimited(&mut properties.get(start..)?);
+
+    let mut starts = Vec::new();
+    let mut start = 0;
+    while let Some((.., end)) = property_at(start) {
+        starts.push(start);
+        start = end;
+    }
+    // As in the message, the last of several properties with one name counts.
+    starts.sort_unstable_by_key(|&start| (name_at(start), Reverse(start)));
+    starts.dedup_by_key(|start| name_at(*start));
+
+    let prefix = path.len();
+    for (name, content, _) in starts.into_iter().filter_map(property_at) {
+        path.extend_from_slice(name);
+        if let Content::Delimited(inner) = content {
+            path.push(b'.');
+            push_paths(inner, path, out);
+        } else {
+            Content::Delimited(path).push(PATHS, out);
+        }
+        path.truncate(prefix);
     }
 }

@@ -163,6 +163,16 @@ async fn only_the_names_of_fields_are_converted() {
 }
 
 #[tokio::test]
+async fn an_inferred_mask_has_the_last_of_several_properties_with_one_name() {
+    let rows = r#"
+        PATCH /notes | {"b":{"x":1},"a":0,"\u0062":{"y":1},"a-b":{"c":1},"a":{"z":{}},"a-b":0} | a.z + a-b + b.y
+        PATCH /book | {"notes":{"a":1},"name":"x","notes":{"b":{"c":{"d":1},"c":1}}} | name + notes.b.c
+    "#;
+    let descriptors = descriptors();
+    check(bindings!(descriptors), RestLayer::lenient, rows).await;
+}
+
+#[tokio::test]
 async fn a_path_that_no_value_has_is_refused() {
     let rows = r#"
         PATCH /book?updateMask=book.name | {} | 400 `updateMask`: `Book` has no field `book.name`

@@ -128,6 +128,21 @@ fn a_struct_that_is_sent_back_takes_little_more_than_its_message() {
     check(UPDATE, &body, 200, 2 * decoded_size(&body));
 }
 
+/// A refused call has no decoded message, whose allowance would hide the mask.
+#[test]
+fn inferring_a_mask_from_many_short_keys_takes_a_multiple_of_their_text() {
+    for (template, length) in [
+        // Inferring the mask fails at the last property.
+        (r#"{"notes":{…},"unknown":0}"#, limit() / 2),
+        // The message only exceeds the limit with its mask.
+        (r#"{"notes":{…}}"#, 2 * limit() / 3),
+    ] {
+        // With `null`, the encoding is no longer than the text, so it needs no allowance.
+        let body = filled(template, length, |index| format!(r#""{index:x}":null"#));
+        check(UPDATE, &body, 400, 0);
+    }
+}
+
 #[test]
 fn an_any_that_is_sent_back_takes_little_more_than_its_message() {
     let packed = |name: &str, fields: &str| format!(r#"{{"@type":"x/{name}",{fields}}}"#);

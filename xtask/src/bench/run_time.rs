@@ -65,7 +65,7 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     run_command(&mut program(&selection, arguments))?;
 
     println!();
-    run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))
+    run_command(timing_program(arguments).args(quick))
 }
 
 pub(super) fn run_calls(arguments: &Arguments) -> Outcome {
@@ -86,11 +86,19 @@ pub(super) fn run_rpc(arguments: &Arguments) -> Outcome {
 
 pub(super) fn run_rest(arguments: &Arguments) -> Outcome {
     components::require("COUNTERPART_GRPC_GATEWAY")?;
-    let mut bench = program(&["--package", "counterpart-bench"], arguments);
+    let mut bench = timing_program(arguments);
     if arguments.only.is_none() {
         bench.args(["--only", "REST"]);
     }
     run_command(bench.args(arguments.quick.then_some("--quick")))
+}
+
+/// Runs `counterpart-bench`, with the HTTP/2 client that other builds of the workspace leave out.
+fn timing_program(arguments: &Arguments) -> Command {
+    let selection = ["--package", "counterpart-bench", "--features", "reqwest/http2"];
+    let mut command = program(&selection, arguments);
+    command.env("COUNTERPART_REQWEST_HTTP2", "1");
+    command
 }
 
 /// Runs the program that the arguments for cargo select, built with the default optimisations of a

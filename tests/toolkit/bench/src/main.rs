@@ -6,10 +6,12 @@
 mod body;
 mod by_hand;
 mod codec;
+mod distance;
 mod grpc;
 mod measure;
 mod rest;
 mod table;
+mod transfers;
 
 use std::process::ExitCode;
 
@@ -20,6 +22,7 @@ use table::Row;
 
 /// The error is a message for the user.
 type Outcome<T = ()> = Result<T, String>;
+type Fallible<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 /// Measures generated code against handwritten code with serde and tonic, as ratios of CPU time.
 #[derive(Debug, Parser)]
@@ -80,6 +83,7 @@ fn run(arguments: &Arguments) -> Outcome {
 
 fn cases() -> Vec<Case> {
     let mut cases = codec::cases();
+    cases.extend(transfers::cases());
     cases.extend(grpc::cases());
     cases.extend(rest::case());
     cases

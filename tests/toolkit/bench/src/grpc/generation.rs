@@ -6,9 +6,8 @@ use std::time::Duration;
 
 use counterpart_build::Build;
 
-use super::Fallible;
 use crate::measure::{Budget, compare_rounds, cpu};
-use crate::{Case, Outcome};
+use crate::{Case, Fallible, Outcome};
 
 const ENTRIES: [&str; 3] = [
     "temporal/api/errordetails/v1/message.proto",

@@ -31,9 +31,7 @@ use self::ours::{checked, plain};
 use self::theirs::plain_client::PlainClient;
 use self::theirs::plain_server::PlainServer;
 use crate::measure::{Budget, Comparison, compare, cpu, typical};
-use crate::{Case, Outcome};
-
-type Fallible<T = ()> = Result<T, Box<dyn Error>>;
+use crate::{Case, Fallible, Outcome};
 
 /// Messages in a stream.
 const STREAMED: u16 = 100;

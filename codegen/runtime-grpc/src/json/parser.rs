@@ -2,10 +2,9 @@
 
 use std::borrow::Cow;
 
-use counterpart_core::json_text::scan::{
-    len_to, plain_end, same_bytes, scalar_end, significant, skip_escapes, unescape_with,
-};
+use counterpart_core::json_text::scan::{escape, plain_end, same_bytes, scalar_end, significant};
 use counterpart_core::json_text::syntax;
+use encoding_rs::{Encoding, UTF_8};
 
 use super::Names;
 use super::read::{ReadError, ReadResult};
@@ -38,8 +37,12 @@ pub(crate) enum Token<'j> {
 
 impl<'j> Parser<'j> {
     pub(crate) fn new(json: &'j [u8]) -> ReadResult<Self> {
-        let text = str::from_utf8(json)
-            .map_err(|error| syntax_error(json, error.valid_up_to(), syntax::UTF_8))?;
+        // For text that isn't all ASCII, `str::from_utf8` takes four times the instructions.
+        let Some(Cow::Borrowed(text)) =
+            UTF_8.decode_without_bom_handling_and_without_replacement(json)
+        else {
+            return Err(syntax_error(json, Encoding::utf8_valid_up_to(json), syntax::UTF_8));
+        };
         Self::with_levels(text, MAX_LEVELS)
     }
 
@@ -104,24 +107,48 @@ impl<'j> Parser<'j> {
     /// Takes the string whose quote [`peek`](Self::peek) has found.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn string(&mut self) -> ReadResult<Cow<'j, str>> {
-        let start = self.at + 1;
-        let end = plain_end(self.text.as_bytes(), start);
-        if self.text.as_bytes().get(end) == Some(&b'"')
-            && let Some(plain) = self.text.get(start..end)
-        {
-            self.at = end + 1;
+        if let Some(plain) = self.plain_string() {
             return Ok(Cow::Borrowed(plain));
         }
-        self.escaped_string(end).map(Cow::Owned)
+        let mut text = String::new();
+        self.string_pieces(|piece| text.push_str(piece))?;
+        Ok(Cow::Owned(text))
     }
 
-    #[inline(never)]
-    fn escaped_string(&mut self, first_escape: usize) -> ReadResult<String> {
-        let end = skip_escapes(self.text.as_bytes(), first_escape)
-            .map_err(|(at, reason)| self.moved_to(at).error(reason))?;
-        let escaped = self.text.get(self.at + 1..end).unwrap_or_default();
+    /// Like [`string`](Self::string), but takes nothing unless it's valid and has no escapes.
+    #[cfg_attr(not(debug_assertions), inline(always))]
+    pub(super) fn plain_string(&mut self) -> Option<&'j str> {
+        let start = self.at + 1;
+        let end = plain_end(self.text.as_bytes(), start);
+        if self.text.as_bytes().get(end) != Some(&b'"') {
+            return None;
+        }
         self.at = end + 1;
-        Ok(unescape_with(escaped, |rest| len_to(rest, b'\\')))
+        self.text.get(start..end)
+    }
+
+    /// Like [`string`](Self::string), but passes the text to `push`, split at its escapes.
+    #[inline(never)]
+    pub(super) fn string_pieces(&mut self, mut push: impl FnMut(&str)) -> ReadResult {
+        let bytes = self.text.as_bytes();
+        let mut start = self.at + 1;
+        loop {
+            let end = plain_end(bytes, start);
+            push(self.text.get(start..end).unwrap_or_default());
+
+            let escaped = match bytes.get(end..).unwrap_or_default() {
+                [b'"', ..] => {
+                    self.at = end + 1;
+                    return Ok(());
+                }
+                rest @ [b'\\', ..] => escape(rest),
+                [_, ..] => Err(syntax::CONTROL_CHARACTER),
+                [] => Err(syntax::UNTERMINATED),
+            };
+            let (letter, length) = escaped.map_err(|reason| self.moved_to(end).error(reason))?;
+            push(letter.encode_utf8(&mut [0; 4]));
+            start = end + length;
+        }
     }
 
     /// Enters an array or an object, given its opening bracket.

@@ -167,10 +167,24 @@ fn the_first_error_in_the_text_is_reported() {
         (r#"{"other":[1,]}"#, "expected a value at line 1 column 13"),
         (r#"{"other":"\ud800"}"#, "unpaired surrogate at line 1 column 11"),
         (r#"{"message":"a"#, "unterminated string at line 1 column 14"),
+        (r#"{"message":"\n\"a"#, "unterminated string at line 1 column 18"),
+        (r#"{"message":"\na\udc00"}"#, "unpaired surrogate at line 1 column 16"),
         ("{}\0", "trailing characters at line 1 column 3"),
         (&format!(r#"{{"other":{}"#, "[".repeat(200)), "nested too deeply at line 1 column 137"),
     ] {
         assert_eq!(rewritten("google.rpc.Status", json, Unknown::Ignore, Unset::Omit), expected);
+    }
+}
+
+#[test]
+fn a_string_must_be_utf_8_without_control_characters() {
+    for (json, position) in [
+        (&b"\"\xc3\xa9\xc3\""[..], "line 1 column 4"),
+        (b"\n\"\xed\xa0\x80\"", "line 2 column 2"),
+        (b"\"\\na\x01\"", "line 1 column 5"),
+    ] {
+        let error = TABLES.read("google.protobuf.StringValue", json, Unknown::Reject).unwrap_err();
+        assert!(error.to_string().ends_with(position), "{error}");
     }
 }
 

@@ -108,7 +108,7 @@ fn detail_json(detail: &Any, route: &Route, style: Style) -> Json {
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
         let writer = Writer::new(&route.tables, style, Vec::new());
         let text = writer.write(route.tables.message(&any), None, &detail.encode_to_vec()).ok()?;
-        serde_json::from_str(&text).ok()
+        serde_json::from_slice(&text).ok()
     });
     readable.unwrap_or_else(
         || json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }),

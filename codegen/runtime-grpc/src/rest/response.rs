@@ -266,11 +266,12 @@ fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
         Part::Whole => None,
         Part::Field(field) => Some(field.number()),
     };
-    let text =
+    let mut text =
         writer.write(route.tables.message(&descriptor), field, &encoded).map_err(internal)?;
+    text.extend_from_slice(after.as_bytes());
     let media_type =
         if route.method.is_server_streaming() { lines_media_type() } else { json_media_type() };
-    Ok(Content { media_type, bytes: (text + after).into() })
+    Ok(Content { media_type, bytes: text.into() })
 }
 
 fn raw_content(body: &DynamicMessage) -> Option<Content> {

@@ -11,6 +11,8 @@ mod well_known;
 use std::borrow::Cow;
 use std::fmt;
 
+use encoding_rs::Encoding;
+
 pub(super) use self::scalar::{key_text, push_number};
 use self::scalar::{push_key, push_scalar};
 use super::fields::{Entries, Scalar, is_zero, merge, packed_wire_type};
@@ -86,7 +88,7 @@ impl<'t> Writer<'t> {
         table: &Table,
         number: Option<u32>,
         bytes: &[u8],
-    ) -> WriteResult<String> {
+    ) -> WriteResult<Vec<u8>> {
         let attempt = |writer: &mut Self| match number {
             Some(number) => writer.only_field(table, number, &writer.ordered(table, bytes)?),
             None => writer.message(table, bytes),
@@ -99,7 +101,10 @@ impl<'t> Writer<'t> {
             attempt(&mut self)?;
         }
         // Checking the UTF-8 of all strings at once is much cheaper than checking each.
-        Ok(String::from_utf8(self.out).map_err(|_| Malformed)?)
+        if Encoding::utf8_valid_up_to(&self.out) < self.out.len() {
+            return Err(Malformed.into());
+        }
+        Ok(self.out)
     }
 
     fn ordered<'w>(&self, table: &Table, bytes: &'w [u8]) -> Result<Cow<'w, [u8]>, Malformed> {

@@ -68,9 +68,14 @@ const LINE: &str = r#"{"sku":"SKU-1000@@",
     "description":"A sturdy article for everyday use, number @@ of the spring catalogue",
     "quantity":@@,"priceCents":"19@@","state":"STATE_OPEN","tags":["outdoor","discounted"]}"#;
 
+/// Prose with escapes, and with letters that aren't ASCII.
+const REVIEW: &str = r#"{"sku":"SKU-1000@@","description":"Très bien emballé, livré en @@ heures.\n
+    Größe und Qualität sind \"wie beschrieben\", würde ich wieder kaufen.\n配送が早くて助かりました。"}"#;
+
 static SMALL: LazyLock<String> = LazyLock::new(|| compact(UPLOAD));
 static BASKET: LazyLock<String> =
     LazyLock::new(|| format!(r#"{{"id":"order-20270104","lines":{}}}"#, list(LINE, 180)));
+static PROSE: LazyLock<String> = LazyLock::new(|| format!(r#"{{"lines":{}}}"#, list(REVIEW, 180)));
 static TRACE: LazyLock<String> = LazyLock::new(|| format!(r#"{{"steps":{}}}"#, list(STEP, 30)));
 static QUEUES: LazyLock<String> = LazyLock::new(|| format!(r#"{{"queues":{}}}"#, list(QUEUE, 30)));
 static REPORT: LazyLock<String> =
@@ -98,6 +103,7 @@ pub(crate) fn json_calls() -> impl Iterator<Item = Work> {
             call("strings in a stream", &BASKET, 0.8)
                 .rest::<theirs::Basket>("/shapes.Meter/EchoStream"),
         ],
+        call("prose", &PROSE, 0.8).both::<theirs::Basket>("/shapes.Meter/EchoBasket"),
         call("trace", &TRACE, 1.0).both::<theirs::Trace>("/shapes.Meter/EchoTrace"),
         call("durations", &QUEUES, 1.05).both::<theirs::Queues>("/shapes.Meter/EchoQueues"),
         call("wrappers and maps", &DEVICES, 1.3)

@@ -3,6 +3,7 @@
 //! With `--nocapture`, the tests print each multiple. The soak tier has bodies of 4 MiB.
 
 use bytes::Bytes;
+use counterpart_grpc::json::{Tables, Unknown, pool};
 use counterpart_interop_tests::archive::types::archive::v1::Parcel;
 use counterpart_interop_tests::archive::{self, archive::service};
 use counterpart_interop_tests::library::grpc::rest::RestLayer;
@@ -161,5 +162,27 @@ fn an_any_that_is_sent_back_takes_little_more_than_its_message() {
             let encoded = serde_json::from_str::<Parcel>(&body).unwrap().encoded_len();
             check(PACK, &body, 200, 2 * encoded);
         }
+    }
+}
+
+#[test]
+fn escapes_in_strings_need_no_allocations() {
+    let tables = Tables::new(&pool(&[]).unwrap());
+    let read = |item: &str| {
+        let json = format!("[{}]", [item; 1000].join(","));
+        let mut encoded = Vec::new();
+        let counts = allocation_counter::measure(|| {
+            let read = tables.read("google.protobuf.ListValue", json.as_bytes(), Unknown::Reject);
+            encoded = read.unwrap();
+        });
+        (encoded, counts.count_total)
+    };
+
+    // The long text needs a length of two bytes.
+    for text in ["é".repeat(100), String::new()] {
+        let (expected, allocations) = read(&format!(r#""{text}/😀 and more""#));
+        let (encoded, escaped) = read(&format!(r#""{text}\/\ud83d\ude00 and m\u006fre""#));
+        assert_eq!(encoded, expected);
+        assert!(escaped <= allocations, "{escaped} allocations instead of {allocations}");
     }
 }

@@ -189,6 +189,22 @@ fn a_string_must_be_utf_8_without_control_characters() {
 }
 
 #[test]
+fn a_repeated_key_is_found_in_a_large_map() {
+    for step in [1, 7] {
+        let entries = (0..1000).map(|key| format!(r#""{:03}":0,"#, key * step % 1000));
+        let entries = entries.collect::<Vec<_>>().concat();
+        let read = |last: &str, unknown| {
+            let json = format!(r#"{{{entries}"{last}":true}}"#);
+            rewritten("google.protobuf.Struct", &json, unknown, Unset::Omit)
+        };
+
+        assert!(read("new", Unknown::RejectLosses).ends_with(r#""999":0,"new":true}"#));
+        assert_eq!(read("999", Unknown::RejectLosses), "999: it is given more than once");
+        assert!(read("999", Unknown::Reject).ends_with(r#""998":0,"999":true}"#));
+    }
+}
+
+#[test]
 fn the_last_of_repeated_properties_counts_unless_losses_are_rejected() {
     // These are enough replaced values to be dropped several times on the way.
     let many = format!(r#"{{"message":"a",{}"code":2}}"#, r#""code":1,"#.repeat(9000));

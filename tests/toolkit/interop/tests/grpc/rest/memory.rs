@@ -132,14 +132,14 @@ fn a_struct_that_is_sent_back_takes_little_more_than_its_message() {
 /// A refused call has no decoded message, whose allowance would hide the mask.
 #[test]
 fn inferring_a_mask_from_many_short_keys_takes_a_multiple_of_their_text() {
-    for (template, length) in [
+    for (template, length, value) in [
         // Inferring the mask fails at the last property.
-        (r#"{"notes":{…},"unknown":0}"#, limit() / 2),
+        (r#"{"notes":{…},"unknown":0}"#, limit() / 3, "0"),
+        (r#"{"notes":{…},"unknown":0}"#, limit() / 2, "null"),
         // The message only exceeds the limit with its mask.
-        (r#"{"notes":{…}}"#, 2 * limit() / 3),
+        (r#"{"notes":{…}}"#, 2 * limit() / 3, "null"),
     ] {
-        // With `null`, the encoding is no longer than the text, so it needs no allowance.
-        let body = filled(template, length, |index| format!(r#""{index:x}":null"#));
+        let body = filled(template, length, |index| format!(r#""{index:x}":{value}"#));
         check(UPDATE, &body, 400, 0);
     }
 }

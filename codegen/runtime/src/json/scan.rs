@@ -22,8 +22,8 @@ fn len_to_escape(bytes: &[u8]) -> usize {
 
 /// Validates UTF-8.
 pub(crate) fn utf8(bytes: &[u8]) -> Result<&str, std::str::Utf8Error> {
-    // With AVX2, `encoding_rs` takes a third of the instructions of `std` for ASCII. Only HTTP
-    // needs that crate.
+    // With AVX2, `encoding_rs` takes a third of the instructions of `std` for ASCII. Only
+    // `client` and `server` enable that crate.
     #[cfg(any(feature = "client", feature = "server"))]
     if let Some(std::borrow::Cow::Borrowed(text)) =
         encoding_rs::UTF_8.decode_without_bom_handling_and_without_replacement(bytes)

@@ -20,7 +20,8 @@
 //! changes. A nested list is a service. Files that are built into the generator are left out.
 //!
 //! The crate may be public while its protos aren't. So there are no comments, and the only custom
-//! options are those that the crate's code was generated from.
+//! options are those that the crate's code was generated from. Validation rules are stored whole,
+//! with their examples.
 
 use std::collections::{BTreeMap, HashSet};
 

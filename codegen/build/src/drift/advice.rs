@@ -15,6 +15,8 @@ counterpart_diff::rules! {
     VARIANTS_REORDERED = "variants-reordered", Breaks::CALLERS, "A value that several variants accept may now select another one.";
     SECRECY_CHANGED = "secrecy-changed", Breaks::IMPLEMENTATIONS, "A value is now redacted, or no longer is.";
     RULE_RELABELED = "rule-relabeled", Breaks::CALLERS, "A CEL rule reports its violations with another ID or message.";
+    RULE_MOVED = "rule-moved", Breaks::CALLERS, "A field's CEL rule applies to other values, or is now ignored or enforced.";
+    UNLISTED_ERROR_CHANGED = "unlisted-error-changed", Breaks::CALLERS, "An error that no method lists is sent differently.";
     NOT_COMPARED = "not-compared", Breaks::CALLERS, "The old copy skipped a part that the new one has.";
     ALTERNATIVE_REMOVED = "security-alternative-removed", Breaks::CALLERS, "A security alternative was removed, and the others are unchanged.";
     NOW_PUBLIC = "security-removed", Breaks::IMPLEMENTATIONS, "An operation no longer requires credentials.";

@@ -2,13 +2,14 @@
 
 use counterpart_diagnostic::Sources;
 use counterpart_diff::verdict::{Change, Rule};
-use counterpart_model::rpc::{Contract, Expression, MessageRules};
+use counterpart_model::Docs;
+use counterpart_model::rpc::{Contract, DeclaredError, Expression, MessageRules};
 use counterpart_openapi::identifiers::snake;
 use counterpart_proto::stored;
 
 use super::advice::{
     BORROWED_FIELD_ADDED, ERRORS_DECLARED, ERRORS_UNDECLARED, RESPELLED, RESPONSE_STREAMED,
-    RULE_RELABELED, STATUS_REMOVED,
+    RULE_MOVED, RULE_RELABELED, STATUS_REMOVED, UNLISTED_ERROR_CHANGED,
 };
 use super::{Crate, Damaged, respelled};
 use crate::settings::Settings;
@@ -39,7 +40,9 @@ pub(super) fn changes(settings: &Settings, generated: &Crate<'_>) -> Result<Vec<
             change.rule = &BORROWED_FIELD_ADDED;
         }
     }
-    changes.extend(relabeled_rules(old.contract(), new.contract()));
+    for find in [relabeled_rules, moved_rules, unlisted_errors] {
+        changes.extend(find(old.contract(), new.contract()));
+    }
     Ok(changes)
 }
 
@@ -105,6 +108,49 @@ fn relabeled_rules(old: &Contract, new: &Contract) -> Vec<Change> {
         if before.all_expressions().any(|rule| is_relabeled(rule, after)) {
             let sentence = format!("message `{name}`: a CEL rule's ID or message changed");
             changes.push(Change::new(&RULE_RELABELED, name, sentence));
+        }
+    }
+    changes
+}
+
+/// Finds the fields that have the same CEL rules, but enforce them elsewhere. `diff` doesn't tell a
+/// list from its items, or an ignored rule from an enforced one.
+fn moved_rules(old: &Contract, new: &Contract) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for (name, rules) in &new.rules.expressions {
+        let is_kept = old.rules.expressions.get(name) == Some(rules);
+        if is_kept && enforced_sources(old, name) != enforced_sources(new, name) {
+            let sentence = format!("field `{name}`: a CEL rule applies to other values");
+            changes.push(Change::new(&RULE_MOVED, name, sentence));
+        }
+    }
+    changes
+}
+
+/// Returns the enforced CEL rules of a field's value, keys and elements.
+fn enforced_sources<'c>(contract: &'c Contract, field: &str) -> Option<[Vec<&'c str>; 3]> {
+    let (message, name) = field.rsplit_once('.')?;
+    let index = contract.message(message)?.fields.iter().position(|one| one.name.wire == name)?;
+    let rules = contract.rules.messages.get(message)?.fields.get(&index)?;
+    let sources = [&rules.value, &rules.keys, &rules.elements]
+        .map(|part| Vec::from_iter(part.expressions.iter().map(|one| one.source.as_str())));
+    Some(sources).filter(|all| all.iter().any(|sources| !sources.is_empty()))
+}
+
+/// Finds the changed errors that no method lists. `diff` ignores them, but a method without a list
+/// can return any.
+fn unlisted_errors(old: &Contract, new: &Contract) -> Vec<Change> {
+    let methods = new.services.iter().flat_map(|service| &service.methods);
+    let listed: Vec<usize> = methods.flat_map(|one| one.errors.iter().flatten()).copied().collect();
+    let sent = |error: &DeclaredError| DeclaredError { docs: Docs::default(), ..error.clone() };
+
+    let mut changes = Vec::new();
+    for (index, error) in new.errors.iter().enumerate() {
+        let before = old.errors.iter().find(|before| before.name == error.name);
+        if !listed.contains(&index) && before.is_some_and(|before| sent(before) != sent(error)) {
+            let name = &error.name;
+            let sentence = format!("error `{name}` is sent with another status or other details");
+            changes.push(Change::new(&UNLISTED_ERROR_CHANGED, name, sentence));
         }
     }
     changes

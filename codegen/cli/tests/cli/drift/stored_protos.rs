@@ -56,6 +56,18 @@ fn predefined_rules_and_those_of_other_crates_are_compared() {
 }
 
 #[test]
+fn a_changed_error_is_listed_even_if_no_method_names_it() {
+    let folder = project("unlisted-error", &["shop.proto"]);
+    let declarations = folder.join("shop.counterpart.toml");
+    fs::write(&declarations, "[errors.Gone]\nstatus = 'NOT_FOUND'\n").unwrap();
+    notes(&folder, &[]);
+
+    edit(&declarations, "NOT_FOUND", "ABORTED");
+    let notes = notes(&folder, &[]);
+    assert!(notes.contains("error `Gone` is sent with another status"), "{notes}");
+}
+
+#[test]
 fn the_copy_only_has_what_code_is_generated_from() {
     let folder = shop("stored-private");
     let declarations = "# PRIVATE\n[errors.Gone]\nstatus = 'NOT_FOUND'\n";

@@ -16,6 +16,8 @@ const ROWS: &[(&str, &str, &[&str])] = &[
     ("CEL string id = 1; string to = 2;", "string id = 1; string to = 2;", &["`shop.Order`: CEL rule"]),
     ("string id = 1 [@.cel = { id: 'a', expression: 'this != \"x\"' }];", "string id = 1 [@.cel = { id: 'a', expression: 'this != \"y\"' }];", &["`shop.Order.id`: CEL rule `this != \"y\"` was added", "`shop.Order.id`: CEL rule `this != \"x\"` was removed"]),
     ("string id = 1 [@.cel = { id: 'a', expression: 'this != \"x\"' }];", "string id = 1 [@.cel = { id: 'b', expression: 'this != \"x\"' }];", &["`shop.Order`: a CEL rule's ID or message changed"]),
+    ("string id = 1 [@.cel = { id: 'a', expression: 'size(this) > 1' }];", "string id = 1 [@.cel = { id: 'a', expression: 'size(this) > 1' }, @.ignore = IGNORE_ALWAYS];", &["`shop.Order.id`: a CEL rule applies to other values"]),
+    ("repeated string id = 1 [@.cel = { id: 'a', expression: 'size(this) > 1' }];", "repeated string id = 1 [@.repeated.items.cel = { id: 'a', expression: 'size(this) > 1' }];", &["`shop.Order.id`: a CEL rule applies to other values"]),
     ("string id = 1 [@.string = { in: ['a'] }];", "string id = 1 [@.string = { in: ['a', 'b'] }];", &["`shop.Order.id`: rule `in ="]),
     ("string id = 1 [@.string.pattern = '^a'];", "string id = 1 [@.string.pattern = '^b'];", &["`shop.Order.id`: rule `pattern ="]),
     ("string id = 1 [@.string.min_len = 3];", "string id = 1 [@.string.min_len = 3, @.ignore = IGNORE_IF_ZERO_VALUE];", &["`shop.Order.id`: rule `ignore` was added"]),

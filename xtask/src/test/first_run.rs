@@ -25,6 +25,11 @@ impl FirstRun {
     fn new(log: &str, skipped: &str) -> Self {
         let skipped: Vec<&str> =
             skipped.lines().filter_map(|line| line.split('\t').next()).collect();
+        // A test on the main thread can't report its name, so any test may have skipped something.
+        if skipped.iter().any(|test| !log.contains(&format!("test {test} ... "))) {
+            return Self::default();
+        }
+
         let mut passed = BTreeMap::<_, Vec<_>>::new();
         let mut program = None;
         for line in log.lines().map(str::trim) {
@@ -80,5 +85,6 @@ test src/lib.rs - (line 7) ... ok
         assert_eq!(run.passed_in("document/ff/out/load-ff".as_ref()), ["files::on_disk"]);
         assert_eq!(run.passed_in("proto/ff/out/load-ff".as_ref()), [""; 0]);
         assert_eq!(run.count(), 2);
+        assert_eq!(FirstRun::new(log, "main\tCOUNTERPART_CORPUS\n").count(), 0);
     }
 }

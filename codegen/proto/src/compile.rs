@@ -56,6 +56,7 @@ pub(crate) fn compile(
         return None;
     }
     let mut compiler = Compiler::with_file_resolver(Resolver { files: files.clone() });
+    compiler.include_imports(true).include_source_info(true);
     let failures: Vec<_> = roots.iter().filter_map(|root| compiler.open_file(root).err()).collect();
     for failure in &failures {
         failure::report(failure, &places, diagnostics);
@@ -63,11 +64,16 @@ pub(crate) fn compile(
     if !failures.is_empty() {
         return None;
     }
-    let mut pool = compiler.descriptor_pool();
-    if files.values().any(|file| file.edition.is_some()) {
-        pool = editions::lower(&pool, &files, &places, diagnostics)?;
-    }
-    let encoded = pool.encode_to_vec();
+    let encoded = if files.values().any(|file| file.edition.is_some()) {
+        editions::lower(&compiler.descriptor_pool(), &files, &places, diagnostics)?.encode_to_vec()
+    } else {
+        compiler.encode_file_descriptor_set()
+    };
+    // The compiler's own pool decides whether a field is packed before it has read the options.
+    let Ok(pool) = DescriptorPool::decode(encoded.as_slice()) else {
+        diagnostics.push(failure::undecodable());
+        return None;
+    };
     let declarations = documents.declarations.iter().map(|file| DeclarationFile {
         source: sources.add(file.shown.clone(), file.text.as_str()),
         text: file.text.clone(),

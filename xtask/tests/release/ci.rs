@@ -92,12 +92,12 @@ fn only_a_plain_run_that_is_late_takes_a_sample() {
     for printed in
         [output(&mut machine.ci_from_minute(20)), output(machine.ci_from_minute(70).arg("--all"))]
     {
-        assert!(printed.contains("\ncargo xtask test --all\n"), "{printed}");
+        assert!(printed.contains("\ncargo xtask test --all --after /"), "{printed}");
         assert!(printed.ends_with(NO_SAMPLE), "{printed}");
     }
 
     let printed = output(&mut machine.ci_from_minute(70));
-    assert!(printed.contains("\ncargo xtask test --all --sample 255\n"), "{printed}");
+    assert!(printed.contains("\ncargo xtask test --all --sample 255 --after /"), "{printed}");
     assert!(printed.lines().last().unwrap().starts_with("only a sample"), "{printed}");
 }
 

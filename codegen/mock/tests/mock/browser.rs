@@ -96,7 +96,9 @@ async fn report(chromium: &Path, page: &'static str, site: Router, query: &str) 
     let _ = std::fs::remove_dir_all(&profile);
     let mut command = Command::new(chromium);
     command.args(ARGUMENTS).arg(format!("--user-data-dir={}", profile.display()));
-    command.arg("--disable-popup-blocking").arg(url);
+    // The driver polls from a hidden tab, whose timers would soon fire only once a minute.
+    command.args(["--disable-popup-blocking", "--disable-background-timer-throttling"]);
+    command.arg(url);
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
     let report = tokio::time::timeout(Duration::from_mins(5), reports.recv()).await;

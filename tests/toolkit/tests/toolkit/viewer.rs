@@ -117,7 +117,9 @@ async fn try_it_out_calls_the_service_that_served_the_page() {
 
     let query = cases.each_ref().map(|(directory, ..)| format!("page={directory}/docs")).join("&");
     let mut command = browser(&chromium, "try-it-out");
-    command.arg("--disable-popup-blocking").arg(format!("http://{own}/driver?{query}"));
+    // The driver polls from a hidden tab, whose timers would soon fire only once a minute.
+    command.args(["--disable-popup-blocking", "--disable-background-timer-throttling"]);
+    command.arg(format!("http://{own}/driver?{query}"));
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
     let report = tokio::time::timeout(Duration::from_mins(5), reports.recv()).await;

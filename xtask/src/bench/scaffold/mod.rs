@@ -126,12 +126,16 @@ impl Service {
     }
 }
 
-/// Runs `counterpart init` with the runtime from this checkout.
 fn init(document: &Path, directory: &Path) -> Outcome {
+    init_with(document, directory, &[])
+}
+
+/// Runs `counterpart init` with the runtime from this checkout.
+fn init_with(document: &Path, directory: &Path, options: &[&str]) -> Outcome {
     let program = super::commands::program()?;
     let mut command = Command::new(&program);
     command.arg("init").arg(document).arg("--runtime").arg(root().join("codegen/runtime"));
-    let output = command.current_dir(directory).output();
+    let output = command.args(options).current_dir(directory).output();
     let output = output.map_err(|error| format!("{}: {error}", program.display()))?;
     if !output.status.success() {
         return Err(String::from_utf8_lossy(&output.stderr).into_owned());

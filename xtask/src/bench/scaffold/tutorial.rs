@@ -1,7 +1,7 @@
 //! The first build of the README's tutorial, with the transport that `init` chooses and with reqwest.
 
 use super::super::{read, write};
-use super::{default_cargo, init, time_build};
+use super::{default_cargo, init_with, time_build};
 use crate::workspace::{self, Outcome, root, target};
 
 const MANIFEST: &str = "[package]\nname = \"visit\"\nedition = \"2024\"\n\n[workspace]\n";
@@ -24,10 +24,9 @@ fn first_build(transport: &str) -> Outcome<f64> {
     let example = root().join("examples/guestbook");
     let manifest = directory.join("Cargo.toml");
     write(&manifest, MANIFEST)?;
-    write(&directory.join("guestbook.yaml"), &read(&example.join("openapi.yaml"))?)?;
-    let program = read(&example.join("main.rs"))?.replace("guestbook::", "api::");
-    write(&directory.join("src/main.rs"), &program)?;
-    init("guestbook.yaml".as_ref(), &directory)?;
+    write(&directory.join("openapi.yaml"), &read(&example.join("openapi.yaml"))?)?;
+    write(&directory.join("src/main.rs"), &read(&example.join("main.rs"))?)?;
+    init_with("openapi.yaml".as_ref(), &directory, &["--name", "guestbook"])?;
 
     write(&manifest, &read(&manifest)?.replace("plain-http", transport))?;
     write(&directory.join("Cargo.lock"), &read(&root().join("Cargo.lock"))?)?;

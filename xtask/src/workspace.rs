@@ -24,21 +24,24 @@ pub(crate) fn root() -> PathBuf {
         .to_owned()
 }
 
-/// Runs a command in the root of the repository.
+/// Gives a command the root of the repository as its directory, unless it has one.
+fn located(command: &mut Command) -> &mut Command {
+    if command.get_current_dir().is_none() { command.current_dir(root()) } else { command }
+}
+
+/// Runs a command, by default in the root of the repository.
 pub(crate) fn run(command: &mut Command) -> Outcome {
     let shown = shown(command);
-    let status = command
-        .current_dir(root())
+    let status = located(command)
         .status()
         .map_err(|error| format!("`{shown}` cannot be started: {error}"))?;
     if status.success() { Ok(()) } else { Err(format!("`{shown}` failed")) }
 }
 
-/// Runs a command in the root of the repository and returns its standard output.
+/// Like [`run`], but returns the command's standard output.
 pub(crate) fn output(command: &mut Command) -> Outcome<String> {
     let shown = shown(command);
-    let output = command
-        .current_dir(root())
+    let output = located(command)
         .output()
         .map_err(|error| format!("`{shown}` cannot be started: {error}"))?;
     if !output.status.success() {

@@ -39,8 +39,7 @@ pub(super) fn unedited(bench: &Bench) -> Outcome {
     let folder = bench.folder.join("unedited");
     let _ = std::fs::remove_dir_all(&folder);
     write(&folder.join("Cargo.toml"), "[workspace]\nresolver = \"3\"\n")?;
-    let run_git =
-        |line: &str| workspace::output(git().arg("-C").arg(&folder).args(line.split(' ')));
+    let run_git = |line: &str| workspace::output(git().args(line.split(' ')).current_dir(&folder));
     let time =
         |line: &str| match Run::of(bench.counterpart().args(line.split(' ')).current_dir(&folder))?
         {

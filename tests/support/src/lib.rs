@@ -6,6 +6,7 @@
 //! - [`drift`]: checks a table of contract changes against the compiler errors that each one must
 //!   cause.
 //! - `charts`: renders Helm charts and starts their containers, with the feature of this name.
+//! - [`chromium`]: the command for a headless browser.
 //! - `collector`: receives traces over OTLP, with the feature `traces`.
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`corpus`]: a sample of the public OpenAPI documents.
@@ -35,6 +36,7 @@
 pub mod cargo;
 #[cfg(feature = "charts")]
 pub mod charts;
+pub mod chromium;
 #[cfg(feature = "traces")]
 pub mod collector;
 pub mod components;

@@ -1,7 +1,7 @@
 //! Pages in Chromium call the mock.
 
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -10,6 +10,7 @@ use axum::extract::Request;
 use axum::response::Html;
 use axum::routing::{get, post};
 use counterpart_mock::{Mock, Server};
+use counterpart_test_support::chromium::browser;
 use counterpart_test_support::components::component;
 use counterpart_test_support::programs::Program;
 use serde_json::{Value, json};
@@ -17,20 +18,6 @@ use tokio::net::TcpListener;
 
 use crate::state::todos;
 use crate::support::serve;
-
-/// The browser sends no requests of its own, and can reach no other host.
-const ARGUMENTS: [&str; 10] = [
-    "--headless",
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-quic",
-    "--no-first-run",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    "--no-proxy-server",
-    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-];
 
 #[tokio::test]
 async fn a_page_in_chromium_adds_renames_lists_and_deletes_items() {
@@ -93,11 +80,7 @@ async fn report(chromium: &Path, page: &'static str, site: Router, query: &str) 
 
     let test = std::thread::current().name().unwrap().replace("::", "-");
     let profile = Path::new(env!("CARGO_TARGET_TMPDIR")).join(test);
-    let _ = std::fs::remove_dir_all(&profile);
-    let mut command = Command::new(chromium);
-    command.args(ARGUMENTS).arg(format!("--user-data-dir={}", profile.display()));
-    // The driver polls from a hidden tab, whose timers would soon fire only once a minute.
-    command.args(["--disable-popup-blocking", "--disable-background-timer-throttling"]);
+    let mut command = browser(chromium, &profile);
     command.arg(url);
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 

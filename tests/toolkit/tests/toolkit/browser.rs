@@ -6,26 +6,13 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
+use counterpart_test_support::chromium::browser;
 use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::root;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-
-/// The browser sends no requests of its own, and can reach no other host.
-pub(crate) const ARGUMENTS: [&str; 10] = [
-    "--headless",
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-quic",
-    "--no-first-run",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    "--no-proxy-server",
-    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-];
 
 #[test]
 fn a_client_in_chromium_calls_a_server() {
@@ -44,12 +31,8 @@ fn a_client_in_chromium_calls_a_server() {
     );
     let address = server.read_address().unwrap();
     let profile = workspace.join("profile");
-    let _ = std::fs::remove_dir_all(&profile);
-    let mut command = Command::new(chromium);
-    command
-        .args(ARGUMENTS)
-        .arg(format!("--user-data-dir={}", profile.display()))
-        .arg(format!("http://{address}/"));
+    let mut command = browser(&chromium, &profile);
+    command.arg(format!("http://{address}/"));
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
     let mut report = String::new();

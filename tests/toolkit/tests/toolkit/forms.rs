@@ -1,7 +1,7 @@
 //! Chromium submits the forms of `constructs/forms.html`, with its cookies, to a generated server.
 
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::time::Duration;
 
 use axum::http::HeaderValue;
@@ -10,14 +10,13 @@ use axum::response::{Html, IntoResponse, Response};
 use axum::routing::get;
 use counterpart::Body;
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated, serve};
+use counterpart_test_support::chromium::browser;
 use counterpart_test_support::components::component;
 use counterpart_test_support::programs::Program;
 use generated::operations::{SaveProfileBody, SaveProfileRequest, SaveProfileResult};
 use generated::server::{Authenticator, Credentials, Forms, Router};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
-
-use crate::browser::ARGUMENTS;
 
 #[allow(
     dead_code,
@@ -123,12 +122,8 @@ async fn forms_files_and_cookies_of_chromium_are_read() {
     let server = serve(listener, site(Recorder(sender))).with_shutdown(std::future::pending());
 
     let profile = Path::new(env!("CARGO_TARGET_TMPDIR")).join("forms-profile");
-    let _ = std::fs::remove_dir_all(&profile);
-    let mut command = Command::new(chromium);
-    command
-        .args(ARGUMENTS)
-        .arg(format!("--user-data-dir={}", profile.display()))
-        .arg(format!("http://{address}/"));
+    let mut command = browser(&chromium, &profile);
+    command.arg(format!("http://{address}/"));
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
     let mut lines: Vec<String> = Vec::new();

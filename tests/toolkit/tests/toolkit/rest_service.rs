@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use counterpart_test_support::cargo::shared_target;
+use counterpart_test_support::chromium::browser;
 use counterpart_test_support::components::soak_component;
 use counterpart_test_support::dependencies::{
     manifest_table, reusing_cargo, without_profile_overrides,
@@ -14,8 +15,6 @@ use counterpart_test_support::dependencies::{
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::root;
-
-use crate::browser::ARGUMENTS;
 
 const PROTO: &str = r#"syntax = "proto3";
 package notes.v1;
@@ -80,8 +79,7 @@ fn conform_and_chromium_call_a_new_service() {
     let report = run(counterpart(&project).args(arguments));
     assert!(report.contains("GET /v1/notes:watch"), "{report}");
 
-    let mut command = Command::new(chromium);
-    command.args(ARGUMENTS).arg(format!("--user-data-dir={}", project.join("profile").display()));
+    let mut command = browser(&chromium, &project.join("profile"));
     let _browser =
         Program::start(command.arg(url + "/page").stdout(Stdio::null()).stderr(Stdio::null()));
     let mut results = String::new();

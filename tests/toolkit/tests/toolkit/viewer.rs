@@ -13,8 +13,6 @@ use counterpart_test_support::programs::Program;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
-use crate::browser::ARGUMENTS;
-
 /// The path has two parameters, of which one is a reference. `get` replaces `id`.
 const DOCUMENT: &str = r##"{
   "openapi": "3.2.0",
@@ -117,8 +115,6 @@ async fn try_it_out_calls_the_service_that_served_the_page() {
 
     let query = cases.each_ref().map(|(directory, ..)| format!("page={directory}/docs")).join("&");
     let mut command = browser(&chromium, "try-it-out");
-    // The driver polls from a hidden tab, whose timers would soon fire only once a minute.
-    command.args(["--disable-popup-blocking", "--disable-background-timer-throttling"]);
     command.arg(format!("http://{own}/driver?{query}"));
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
@@ -144,10 +140,7 @@ fn ping_document(servers: &Value, own_servers: &Value) -> &'static str {
 /// Prepares a browser with an empty profile of this name.
 fn browser(chromium: &Path, profile: &str) -> Command {
     let profile = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("viewer-{profile}"));
-    let _ = std::fs::remove_dir_all(&profile);
-    let mut command = Command::new(chromium);
-    command.args(ARGUMENTS).arg(format!("--user-data-dir={}", profile.display()));
-    command
+    counterpart_test_support::chromium::browser(chromium, &profile)
 }
 
 /// Returns the HTML of a page after its scripts have run.

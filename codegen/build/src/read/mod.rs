@@ -88,6 +88,8 @@ pub(crate) struct Facts {
     /// A message for each `--tag` and `--operation` that selects nothing.
     pub(crate) unknown_selections: Vec<String>,
     pub(crate) pages: PageReport,
+    /// The files that were looked for, including missing and refused ones, but no overlays.
+    pub(crate) requested: Vec<PathBuf>,
     /// The files that could be private, unless `accept` allows copying them.
     pub(crate) unvouched: Vec<Unvouched>,
     pub(crate) server_gaps: Option<ServerGaps>,

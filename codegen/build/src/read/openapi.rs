@@ -64,6 +64,7 @@ pub(crate) fn read(
     reading.facts.publisher = Some(Publisher::Document(path.to_owned()));
     let workspace = load(path, overlays, files, &mut reading.sources, &mut reading.diagnostics)?;
     reading.documents.extend(workspace.files().map(Path::to_owned));
+    reading.facts.requested.extend(workspace.requested_files().cloned());
     // A `root` holds a revision, whose files are committed.
     if settings.root.is_none() && !settings.accepts(codes::load::PRIVATE_FILE) {
         reading.facts.unvouched = workspace.unvouched().to_vec();

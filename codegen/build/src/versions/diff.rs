@@ -1,11 +1,13 @@
 //! Comparison of two versions of a contract that are given as files.
 
 use std::collections::HashSet;
+use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, Sources, Span, codes};
 use counterpart_diff::evolution::Versioned as _;
 use counterpart_diff::evolution::judge::PRESENCE_RULES;
 use counterpart_diff::verdict::{NotCompared, Position, Report, Side};
+use counterpart_document::load::{Disk, Files as _, MAX_BYTES, normalize};
 use counterpart_model::{Contract, Operation};
 use counterpart_openapi::{FormerRules, Selection};
 
@@ -87,7 +89,7 @@ impl Verdict {
 }
 
 /// One side of a [`Diff`].
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Compared {
     /// The version that the contract declares.
@@ -136,21 +138,30 @@ impl Build {
         let settings =
             selected.clone().map(|one| Settings { selection: Selection::default(), ..one });
 
-        let mut pair = Pair::read(&selected, language, FormerRules::default());
-        let report = if unedited == Unedited::Skip && pair.is_unedited() {
-            Some(Report::default())
-        } else {
-            let has_selection = selected.iter().any(|one| !one.selection.is_empty());
-            let whole = || Pair::read(&settings, language, FormerRules::default());
-            let narrow = has_selection.then(|| std::mem::replace(&mut pair, whole()));
-            pair.judge().map(|mut report| {
-                adopt_former_ids(&mut report, ids, &pair, &settings);
-                if let Some(narrow) = &narrow {
-                    retain_selected(&mut report, &pair, narrow, &selected);
-                }
-                report
-            })
-        };
+        let rules = FormerRules::default();
+        let mut old = read_old(&selected[0], language, rules);
+        let can_skip = unedited == Unedited::Skip
+            && old.valid_model().is_some()
+            && !old.diagnostics.iter().any(is_fault);
+        if can_skip && language == Language::OpenApi && has_same_documents(&old, &selected) {
+            return Ok(Diff::without_changes(old));
+        }
+        let new = old.read_another(&selected[1], Subject::Compared(rules));
+        let mut pair = Pair { old, new };
+        if can_skip && language != Language::OpenApi && pair.has_same_files() {
+            return Ok(Diff::without_changes(pair.old));
+        }
+
+        let has_selection = selected.iter().any(|one| !one.selection.is_empty());
+        let whole = || Pair::read(&settings, language, rules);
+        let narrow = has_selection.then(|| std::mem::replace(&mut pair, whole()));
+        let report = pair.judge().map(|mut report| {
+            adopt_former_ids(&mut report, ids, &pair, &settings);
+            if let Some(narrow) = &narrow {
+                retain_selected(&mut report, &pair, narrow, &selected);
+            }
+            report
+        });
 
         let sources = std::mem::take(&mut pair.old.sources);
         let unused_actions = unused_actions(&pair.old, &pair.new, &sources);
@@ -160,6 +171,18 @@ impl Build {
             Verdict::new(report, old.version.as_deref(), new.version.as_deref())
         });
         Ok(Diff { language, sources, old, new, verdict, unused_actions })
+    }
+}
+
+impl Diff {
+    /// The result for two versions that are both like `reading`.
+    fn without_changes(mut reading: Reading) -> Self {
+        let (language, sources) = (reading.language, std::mem::take(&mut reading.sources));
+        let unused_actions = unused_actions(&reading, &reading, &sources);
+        let new = Compared { contract: None, ..Compared::new(reading) };
+        let version = new.version.as_deref();
+        let verdict = Some(Verdict::new(Report::default(), version, version));
+        Self { language, sources, old: new.clone(), new, verdict, unused_actions }
     }
 }
 
@@ -190,28 +213,23 @@ struct Pair {
 
 impl Pair {
     fn read([old, new]: &[Settings; 2], language: Language, rules: FormerRules) -> Self {
-        let mut old = read(old, language, Subject::Compared(rules), &mut |_| ());
-        old.excuse_newer_errors();
+        let mut old = read_old(old, language, rules);
         let new = old.read_another(new, Subject::Compared(rules));
         Self { old, new }
     }
 
-    /// Returns true if both versions have read the same bytes, without a fault.
-    fn is_unedited(&self) -> bool {
+    /// Returns true if both versions of protos or CRDs have read the same bytes. Only reading finds
+    /// the files that were added to a directory.
+    fn has_same_files(&self) -> bool {
         let Self { old, new } = self;
         let all = old.sources.all();
         let (old_texts, new_texts) = all.split_at(all.len() / 2);
-        let bytes = |reading: &Reading| -> Option<Vec<Vec<u8>>> {
-            reading.documents.iter().map(|file| std::fs::read(file).ok()).collect()
-        };
         let models = old.valid_model().zip(new.valid_model());
 
         models.is_some_and(|(old, new)| old.version().text == new.version().text)
-            && !old.diagnostics.iter().chain(&new.diagnostics).any(is_fault)
-            // Overlays are only among the sources, and a proto's name is only in the copy.
+            // Vendored imports are only among the sources, and a proto's name is only in the copy.
             && old_texts.iter().map(Source::text).eq(new_texts.iter().map(Source::text))
             && old.facts.copy == new.facts.copy
-            && bytes(old).is_some_and(|old| Some(old) == bytes(new))
     }
 
     /// Returns `None` if either version has errors.
@@ -242,6 +260,31 @@ impl Pair {
         }
         names
     }
+}
+
+fn read_old(settings: &Settings, language: Language, rules: FormerRules) -> Reading {
+    let mut old = read(settings, language, Subject::Compared(rules), &mut |_| ());
+    old.excuse_newer_errors();
+    old
+}
+
+/// Returns true if the new version of an OpenAPI document would read the same bytes as `old` did.
+/// References are relative, so each file is in the same place relative to its root document.
+fn has_same_documents(old: &Reading, [old_settings, new_settings]: &[Settings; 2]) -> bool {
+    let is_same =
+        |old: &Path, new: &Path| Disk.read(old, MAX_BYTES).ok() == Disk.read(new, MAX_BYTES).ok();
+    let old_root = normalize(old_settings.first_input());
+    let is_same_file = |file: &PathBuf| {
+        let new =
+            pathdiff::diff_paths(file, &old_root).map(|to| new_settings.first_input().join(to));
+        new.is_some_and(|new| is_same(file, &normalize(&new)))
+    };
+    let [old_overlays, new_overlays] = [&old_settings.overlays, &new_settings.overlays];
+
+    old_settings.version == new_settings.version
+        && old_overlays.len() == new_overlays.len()
+        && old_overlays.iter().zip(new_overlays).all(|(old, new)| is_same(old, new))
+        && old.facts.requested.iter().all(is_same_file)
 }
 
 /// Matches the stored IDs that no change answers to, by comparing the versions under the rules that

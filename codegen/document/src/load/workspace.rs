@@ -225,6 +225,11 @@ impl Workspace {
         self.files.iter().filter(|file| file.is_member).map(|file| file.path.as_path())
     }
 
+    /// The paths of all files that were looked for, including missing and refused ones.
+    pub fn requested_files(&self) -> impl Iterator<Item = &PathBuf> {
+        self.by_path.keys()
+    }
+
     /// The contract's files that could be private.
     pub fn unvouched(&self) -> &[Unvouched] {
         &self.unvouched

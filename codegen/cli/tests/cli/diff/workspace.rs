@@ -64,6 +64,9 @@ fn only_a_crate_with_an_accept_file_fails() {
 
 #[test]
 fn an_edit_is_found_wherever_it_is() {
+    const SPLIT_ROOT: &str = "{ openapi: 3.1.0, info: { title: A, version: 1.0.0 }, paths: { /a: { \
+        get: { parameters: [{ name: n, in: query, schema: { $ref: ../name.yaml } }], \
+        responses: { 204: { description: A } } } } } }";
     let overlay = |length: u32| {
         let action =
             format!("{{ target: '$..[?@.maxLength]', update: {{ maxLength: {length} }} }}");
@@ -81,23 +84,34 @@ fn an_edit_is_found_wherever_it_is() {
         ("api/short.yaml", &overlay(8)),
         ("api/shorter.yaml", &overlay(3)),
         ("api/accepted-changes.txt", ""),
+        ("split/counterpart.toml", "document = 'spec/root.yaml'"),
+        ("split/spec/root.yaml", SPLIT_ROOT),
+        ("split/name.yaml", "{ type: string, maxLength: 9 }"),
+        ("split/accepted-changes.txt", ""),
         ("rpc/counterpart.toml", "document = 'protos'"),
         ("rpc/protos/cat.proto", &proto("Cat")),
         ("rpc/protos/dog.proto", &proto("Dog")),
         ("rpc/accepted-changes.txt", ""),
     ]);
-    assert_eq!(statuses(&root, 0), "api compared, rpc compared");
+    assert_eq!(statuses(&root, 0), "api compared, rpc compared, split compared");
 
     for (file, text) in [
         ("api/short.yaml", overlay(3).as_str()),
         ("api/counterpart.toml", "document = 'pets.yaml'\noverlay = 'shorter.yaml'"),
     ] {
         write(&root, &[(file, text)]);
-        assert_eq!(statuses(&root, 1), "api compared fails, rpc compared", "{file}");
+        assert_eq!(
+            statuses(&root, 1),
+            "api compared fails, rpc compared, split compared",
+            "{file}"
+        );
         git(&root, "checkout --quiet -- .");
     }
+    write(&root, &[("split/name.yaml", "{ type: string, maxLength: 3 }")]);
+    assert_eq!(statuses(&root, 1), "api compared, rpc compared, split compared fails");
+    git(&root, "checkout --quiet -- .");
     fs::remove_file(root.join("rpc/protos/dog.proto")).unwrap();
-    assert_eq!(statuses(&root, 1), "api compared, rpc compared fails");
+    assert_eq!(statuses(&root, 1), "api compared, rpc compared fails, split compared");
 }
 
 #[test]

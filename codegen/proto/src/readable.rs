@@ -17,9 +17,11 @@ use crate::{editions, failure};
 /// The number of the imports in `FileDescriptorProto`.
 const DEPENDENCY: i32 = 3;
 
-/// The maximum depth of the values of options, which the compiler follows by recursion.
-const DEEPEST: usize = 200;
-/// The same for imports. Without optimisations, the 8 MiB of a main thread are enough for 1,500.
+/// The maximum depth of an option's name, and of its value. Together they must stay below the 100
+/// levels that prost decodes.
+const DEEPEST: usize = 45;
+/// The most imports in a chain, which the compiler follows by recursion.
+/// Without optimisations, the 8 MiB of a main thread are enough for 1,500.
 const LONGEST_CHAIN: usize = 1000;
 
 pub(crate) fn check(

@@ -358,9 +358,11 @@ fn depths_that_would_overflow_the_stack_are_errors() {
         tree.load("option.proto")
     };
     let nested = |depth: usize| format!("(x) = {}{{}}{}", "{ a: ".repeat(depth), "}".repeat(depth));
-    for option in [nested(20_000), format!("(x){} = {{}}", ".a".repeat(20_000))] {
-        assert!(load(&option).diagnostics.contains("is nested more than 200 levels"));
+    for option in [nested(150), nested(20_000), format!("(x){} = {{}}", ".a".repeat(20_000))] {
+        assert!(load(&option).diagnostics.contains("is nested more than 45 levels"));
     }
+    let deepest = nested(43).replace("(x)", &format!("(x){}", ".a".repeat(44)));
+    assert!(load(&deepest).loaded.is_some());
     assert!(load(&format!("{} /* {} */", nested(20), "{.".repeat(300))).loaded.is_some());
 }
 

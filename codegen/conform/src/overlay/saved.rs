@@ -1,7 +1,7 @@
 //! Repairs the document from a response that the user has saved, without a request.
 
 use counterpart_diagnostic::FileText;
-use counterpart_model::{Content, Contract, Operation, Status};
+use counterpart_model::{Content, Contract, Method, Operation, Status};
 use counterpart_values::fault::Rule;
 use counterpart_values::resources::title;
 use reqwest::Url;
@@ -157,11 +157,15 @@ fn likelier_operation<'o>(observation: &Observation<'o>) -> Option<&'o Operation
     };
     // Without any of its own properties, the body is an envelope, or is refused anyway.
     let own = Some(declared_by(operation)).filter(|count| *count > 0)?;
-    // Writes often return their resource, whatever the document says.
-    let resource =
-        |one: &'o Operation| one.path.text.split('{').next().map(|it| it.trim_suffix('/'));
+    // A write often returns the resource that it's part of, whatever the document says.
+    let is_write_to = |other: &Operation| {
+        let path = &other.path.text;
+        let collection = path.rsplit_once("/{").filter(|(_, rest)| !rest.contains('/'));
+        operation.method != Method::Get
+            && operation.path.text.starts_with(collection.map_or(path.as_str(), |(above, _)| above))
+    };
     contract.operations.iter().find(|other| {
-        resource(other) != resource(operation)
+        !is_write_to(other)
             && declared_by(other) > 2 * own
             && !is_incomplete(&compare(contract, validator, other, response))
     })

@@ -32,6 +32,10 @@ paths:
     get:
       responses:
         '200': { description: A., content: { application/json: { schema: { properties: { name: {}, path: {}, size: {} } } } } }
+  /file/touch:
+    post: { operationId: touch, responses: { '200': { $ref: '#/components/responses/Label' } } }
+  /file/label:
+    get: { operationId: label, responses: { '200': { $ref: '#/components/responses/Label' } } }
   /blob:
     get:
       operationId: blob
@@ -48,6 +52,7 @@ paths:
       responses: { '200': { $ref: '#/components/responses/Untyped' } }
 components:
   responses:
+    Label: { description: A., content: { application/json: { schema: { type: object, required: [color], properties: { name: {}, color: {} } } } } }
     Untyped: { description: A., content: { application/json: { schema: {} } } }
 ";
 
@@ -123,6 +128,14 @@ fn a_location_or_an_odd_name_is_no_mistake() {
     let saved =
         format!("HTTP/1.1 200 OK\nContent-Type: application/json\nLocation: /query\n\n{body}");
     assert!(repair(&client("harmless"), "query", saved, 0).contains("with null"));
+}
+
+#[test]
+fn only_a_write_may_return_its_resource() {
+    let root = client("resources");
+    let file = r#"{"name":"a","path":"b","size":1}"#;
+    assert!(repair(&root, "label", file, 2).contains("matches GET /file"));
+    assert!(repair(&root, "touch", file, 0).contains("target:"));
 }
 
 #[test]

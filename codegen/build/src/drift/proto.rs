@@ -141,6 +141,9 @@ fn enforced_sources<'c>(contract: &'c Contract, field: &str) -> Option<[Vec<&'c 
 /// can return any.
 fn unlisted_errors(old: &Contract, new: &Contract) -> Vec<Change> {
     let methods = new.services.iter().flat_map(|service| &service.methods);
+    if methods.clone().all(|method| method.errors.is_some()) {
+        return Vec::new();
+    }
     let listed: Vec<usize> = methods.flat_map(|one| one.errors.iter().flatten()).copied().collect();
     let sent = |error: &DeclaredError| DeclaredError { docs: Docs::default(), ..error.clone() };
 

@@ -46,8 +46,10 @@ impl ControlPlane {
                 let is_secret = marks.is_marked(name)
                     || marks.has_secret_name(&format!("{}{pointer}", join("", name)))
                     || text.contains("PRIVATE KEY-----");
-                // A secret's own URL isn't secret, unless it contains one.
-                let is_address = is_reference_to_secret(text) && !text.contains('?');
+                // A marked output is a secret's address. Under a mere name, a URL can be the secret
+                // itself, as a webhook's is.
+                let is_address =
+                    marks.is_marked(name) && is_reference_to_secret(text) && !text.contains('?');
                 if is_secret && !is_address && !text.is_empty() {
                     MASK.to_owned()
                 } else {

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_core::formats::json_pointer;
 use counterpart_core::redaction::secret_forms;
 use counterpart_plugin_sdk::Secret;
 use counterpart_plugin_sdk::types::value::Kind;
 use counterpart_plugin_sdk::types::{ListValue, MapValue, Output, SecretOutput, Value, output};
 use counterpart_secret_names::MIN_SECRET;
+use counterpart_tofu::texts;
 use serde_json::Value as Json;
 
 pub(crate) fn convert(output: &counterpart_tofu::Output) -> Output {
@@ -38,21 +38,6 @@ pub(crate) fn has_secret(json: &Json, secrets: &BTreeSet<String>) -> bool {
     let texts = texts(json, "");
     let mut forms = secrets.iter().flat_map(|secret| secret_forms(secret, MIN_SECRET));
     forms.any(|form| texts.iter().any(|(_, text)| text.contains(&form)))
-}
-
-/// The strings in a value, with their JSON pointers below `pointer`.
-pub(crate) fn texts<'j>(json: &'j Json, pointer: &str) -> Vec<(String, &'j str)> {
-    let below = |token: String, json| texts(json, &format!("{pointer}/{token}"));
-    match json {
-        Json::String(text) => vec![(pointer.to_owned(), text)],
-        Json::Array(items) => {
-            (0..).zip(items).flat_map(|(index, item)| below(index.to_string(), item)).collect()
-        }
-        Json::Object(entries) => {
-            entries.iter().flat_map(|(name, it)| below(json_pointer::escape(name), it)).collect()
-        }
-        _ => Vec::new(),
-    }
 }
 
 fn value(json: &Json) -> Value {

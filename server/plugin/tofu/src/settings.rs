@@ -10,12 +10,11 @@ use counterpart_plugin_sdk::types::{Problem, TargetBlock};
 use counterpart_secret_names::{UNEXPANDED_SECRET, looks_like_reference};
 use counterpart_tofu::{
     Commands, Error, Layout, SecretSettings, Snapshot, Tofu, Variable, Variables,
-    check_unambiguous, local_states,
+    check_unambiguous, local_states, texts,
 };
 use serde::{Deserialize, Serialize};
 
 use crate::ephemeral::{Supplied, Withheld};
-use crate::outputs::texts;
 use crate::stack::StackState;
 
 #[derive(Serialize, Deserialize)]

@@ -122,10 +122,10 @@ impl ServerFlags {
         // A mistake must end the program before it resumes any work.
         let settings = self.settings()?;
         log::start(settings.log);
-        let checked = check_variables::<CommandLine<Own>>(TOKEN_VARIABLES);
-        // With a token, a similar variable opens nothing. It may be meant for the control plane.
-        if settings.token.is_none() && !self.allow_anonymous_callers {
-            checked?;
+        match check_variables::<CommandLine<Own>>(TOKEN_VARIABLES) {
+            // With a token, a similar variable opens nothing. It may be for the control plane.
+            Err(mistakes) if settings.token.is_some() => tracing::warn!("{mistakes}"),
+            checked => checked?,
         }
         tokio::runtime::Runtime::new()?.block_on(command(self))
     }

@@ -60,5 +60,5 @@ pub use secret_settings::SecretSettings;
 pub use snapshot::{Snapshot, check_unambiguous, is_configuration, is_skipped};
 pub use state::{Import, Output, Outputs, State};
 pub use unrecorded::{RecoveryCommand, Unrecorded, check_recorded};
-pub use variables::{Variable, Variables};
+pub use variables::{Variable, Variables, texts};
 pub use workspace::Workspace;

@@ -58,6 +58,21 @@ impl Variable {
     }
 }
 
+/// The strings in a value, with their JSON pointers below `pointer`.
+pub fn texts<'j>(json: &'j Value, pointer: &str) -> Vec<(String, &'j str)> {
+    let below = |token: String, json| texts(json, &format!("{pointer}/{token}"));
+    match json {
+        Value::String(text) => vec![(pointer.to_owned(), text)],
+        Value::Array(items) => {
+            (0..).zip(items).flat_map(|(index, item)| below(index.to_string(), item)).collect()
+        }
+        Value::Object(entries) => {
+            entries.iter().flat_map(|(name, it)| below(json_pointer::escape(name), it)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
 /// Reads the output of `tofu show -json -module`.
 pub(crate) fn parse(shown: &[u8]) -> Result<Vec<Variable>, Error> {
     let module: Value = serde_json::from_slice(shown)

@@ -114,6 +114,14 @@ fn a_misspelled_token_variable_is_an_error_and_any_other_a_warning() {
         assert!(!errors.contains("hunter2"), "{errors}");
     }
 
+    let typo = ("COUNTERPART_PROVISONER_TOKEN", "a");
+    let anonymous = ("COUNTERPART_ALLOW_ANONYMOUS_CALLERS", "true");
+    let (_, errors) = try_settings("127.0.0.1:0", &[typo, anonymous]);
+    assert!(errors.contains(typo.0) && !errors.contains(ACCEPTED), "{errors}");
+    let others = [("COUNTERPART_PROVISIONER_TOKEN", "a"), ("COUNTERPART_TOKEN_FILE", "b")];
+    let (_, errors) = try_settings("127.0.0.1:0", &others);
+    assert!(errors.contains(others[1].0) && errors.contains(ACCEPTED), "{errors}");
+
     let names = ["COUNTERPART_SECRET", "COUNTERPART_DIRECTORIES", "COUNTERPART_TOFU"];
     let (_, errors) = try_settings("127.0.0.1:0", &names.map(|name| (name, "value")));
     assert!(errors.contains(ACCEPTED), "{errors}");

@@ -3,7 +3,7 @@
 use counterpart_provisioner_starter::{Details, Failure, Target};
 use counterpart_secret_names::{has_reference_as_password, is_secret_name, looks_like_reference};
 use counterpart_tofu::{
-    Plan, SecretSettings, Variables, Workspace, check_unambiguous, local_states,
+    Plan, SecretSettings, Variables, Workspace, check_unambiguous, local_states, texts,
 };
 use serde_json::{Map, Value};
 
@@ -70,14 +70,17 @@ impl Module {
                 return Err(Failure::new(message));
             }
             // The control plane checks a user's settings, but never sees the operator's.
-            let text = value.as_str().filter(|_| self.declaration.fixes(&variable.name));
-            let is_hidden = variable.sensitive || is_secret_name(&variable.name);
-            if text.is_some_and(|text| {
+            let is_unexpanded = |(path, text): &(String, &str)| {
+                let is_hidden = variable.sensitive || is_secret_name(path);
                 has_reference_as_password(text) || is_hidden && looks_like_reference(text)
-            }) {
+            };
+            if self.declaration.fixes(&variable.name)
+                && texts(value, &variable.name).iter().any(is_unexpanded)
+            {
                 return Err(Failure::new(format!(
                     "the provisioner's value for `{0}` looks like a reference, but would be used \
-                     literally; remove it from `variables`, and set `TF_VAR_{0}`",
+                     literally; write the value itself, or, if users may override it, set \
+                     `TF_VAR_{0}` instead",
                     variable.name
                 )));
             }

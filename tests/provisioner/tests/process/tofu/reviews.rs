@@ -142,10 +142,27 @@ fn an_input_that_would_not_arrive_as_meant_is_an_error() {
 #[test]
 fn an_operators_unexpanded_secret_is_an_error() {
     let Some(mut scene) = Scene::with_note() else { return };
-    let fixed = Map::from_iter([("key".to_owned(), json!("${KEY}"))]);
-    scene.configure("module".as_ref(), "name_variable = 'name'", &fixed);
+    for value in [json!("${KEY}"), json!(["${KEY}"])] {
+        let fixed = Map::from_iter([("key".to_owned(), value)]);
+        scene.configure("module".as_ref(), "name_variable = 'name'", &fixed);
+        scene.declare(&[resource("one", &json!({ "note": "a" }))]);
+        scene.expect(&["apply", "--yes"], 1, "set `TF_VAR_key`");
+    }
+}
+
+#[test]
+fn a_url_under_a_secret_name_is_hidden_unless_it_is_a_secrets_address() {
+    let Some(mut scene) = Scene::new() else { return };
+    let hook = r#"output "hook_secret" { value = "https://hooks.test/T0/blue-otter" }"#;
+    let module = NOTE.replace(r#"output "key""#, r#"output "password""#) + hook;
+    scene.world.write("module/main.tf", &module);
+    scene.configure("module".as_ref(), "name_variable = 'name'", &Map::new());
     scene.declare(&[resource("one", &json!({ "note": "a" }))]);
-    scene.expect(&["apply", "--yes"], 1, "set `TF_VAR_key`");
+    scene.expect(&["apply", "--yes"], 0, "succeeded");
+
+    let outputs = &scene.world.json(&["status"])[0]["outputs"];
+    assert_eq!(outputs["hook_secret"], "(sensitive)");
+    assert!(outputs["password"].as_str().unwrap().starts_with("https://"), "{outputs}");
 }
 
 #[test]

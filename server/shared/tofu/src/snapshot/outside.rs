@@ -10,10 +10,16 @@ pub(super) fn unlisted(root: &Path, listing: &Listing<'_>) -> Vec<PathBuf> {
     let mut found = BTreeSet::new();
     for module in &listing.modules {
         for (_, text) in listing.configuration(module) {
-            for path in code_lines(&text).flat_map(paths_to_parents) {
-                // It is relative to the working folder, or joined with `path.module` somewhere.
-                let candidates = [normalize(&module.join(path)), normalize(Path::new(path))];
-                let existing = candidates.into_iter().find(|path| root.join(path).exists());
+            // It is relative to the working folder, or joined with `path.module` somewhere.
+            let places = |path: &str| [normalize(&module.join(path)), normalize(Path::new(path))];
+            for rest in code_lines(&text).flat_map(paths_to_parents) {
+                // A shell command may create a directory, but its script has to exist.
+                let mut scripts =
+                    rest.split_once(' ').into_iter().flat_map(|(word, _)| places(word));
+                let mut paths = fixed_start(rest).into_iter().flat_map(places);
+                let existing = paths
+                    .find(|path| root.join(path).exists())
+                    .or_else(|| scripts.find(|path| root.join(path).is_file()));
                 found.extend(existing.filter(|path| !listing.covers(path)));
             }
         }
@@ -21,17 +27,21 @@ pub(super) fn unlisted(root: &Path, listing: &Listing<'_>) -> Vec<PathBuf> {
     found.into_iter().collect()
 }
 
-/// The fixed start of each path that begins with `..`, after a quote or an interpolation.
+/// The rest of the line from each path that begins with `..`, after a quote or an interpolation.
 fn paths_to_parents(line: &str) -> impl Iterator<Item = &str> {
     let starts = ["\"", "\"./", "}/"].into_iter().flat_map(move |before| {
         line.match_indices(before).map(move |(at, _)| &line[at + before.len()..])
     });
-    starts.filter_map(|rest| {
-        let path = &rest[..rest.find(['"', '$', '%', '*', '{', '?'])?];
-        let is_complete = rest[path.len()..].starts_with('"');
-        // After a space, the rest of a shell command follows, and not the rest of a name.
-        let directory = path.rsplit_once('/').filter(|(_, name)| !name.contains(' '));
-        let path = if is_complete { path } else { directory?.0 };
-        (path.split('/').next() == Some("..")).then_some(path)
-    })
+    starts.filter(|rest| rest.split(['/', '"']).next() == Some(".."))
+}
+
+/// The whole path, or its directories before the first interpolation or wildcard.
+fn fixed_start(rest: &str) -> Option<&str> {
+    let path = &rest[..rest.find(['"', '$', '%', '*', '{', '?'])?];
+    if rest[path.len()..].starts_with('"') {
+        return Some(path);
+    }
+    // After a space, the rest of a shell command follows, and not the rest of a name.
+    let (directory, name) = path.rsplit_once('/')?;
+    (!name.contains(' ')).then_some(directory)
 }

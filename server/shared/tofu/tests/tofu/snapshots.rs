@@ -168,15 +168,17 @@ fn a_snapshot_names_the_files_that_it_leaves_out() {
           d = templatefile("${path.root}/../pages/${var.page}.html", {})
           e = "wait..."
           f = "mkdir ${path.module}/../build && cd ${var.dir}"
+          g = "sh ${path.module}/../run.sh ${var.stage}"
         }
     "#;
     let Some(fixture) = Fixture::new(module) else { return };
     fixture.write("names/main.tf", r#"locals { a = file("${path.module}/../list") }"#);
-    for name in ["policies/a", "pages/a.html", "list", "commented"] {
+    for name in ["policies/a", "pages/a.html", "list", "commented", "build/a", "run.sh"] {
         fixture.write(name, "");
     }
     let snapshot = Snapshot::read(&fixture.path("module")).unwrap();
-    assert_eq!(snapshot.left_out(), ["../list", "../pages", "../policies"].map(Path::new));
+    let expected = ["../list", "../pages", "../policies", "../run.sh"];
+    assert_eq!(snapshot.left_out(), expected.map(Path::new));
 }
 
 #[tokio::test]

@@ -2,26 +2,11 @@
 //! causes no errors.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use counterpart_provider_bundles_tests::process::{Server, World};
+use counterpart_test_support::chromium;
 use counterpart_test_support::components::component;
 use serde_json::Value;
-
-/// The browser has an empty profile, sends no requests of its own, and can reach no other host.
-const ARGUMENTS: [&str; 11] = [
-    "--headless",
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-quic",
-    "--no-first-run",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-    "--enable-logging=stderr",
-    "--virtual-time-budget=30000",
-];
 
 /// A page after its scripts have run.
 struct Seen {
@@ -42,8 +27,8 @@ impl Browser {
     /// Opens a URL with an empty profile.
     async fn show(&self, name: &str, address: &str) -> Seen {
         let log = self.world.file(&format!("{name}.network.json"));
-        let mut command = Command::new(&self.program);
-        command.args(ARGUMENTS).arg(format!("--user-data-dir={}", self.world.file(name).display()));
+        let mut command = chromium::browser(&self.program, &self.world.file(name));
+        command.args(["--enable-logging=stderr", "--virtual-time-budget=30000"]);
         command.arg(format!("--log-net-log={}", log.display())).args(["--dump-dom", address]);
         let output = tokio::task::spawn_blocking(move || command.output()).await.unwrap().unwrap();
         let said = String::from_utf8_lossy(&output.stderr);

@@ -11,6 +11,9 @@
 //! Two assumptions keep ordinary additions from being breaking changes: senders do not use
 //! properties that the schema does not mention, and they do not send `readOnly` or `writeOnly`
 //! properties in the wrong direction.
+//!
+//! `rules.rs` lists each rule and whom it breaks. `keywords.rs`, `structure.rs` and `operation.rs`
+//! choose the rule for an edit.
 
 mod case;
 mod findings;

@@ -93,6 +93,9 @@ fn run_prost(
     mut set: FileDescriptorSet,
 ) -> Result<HashMap<Module, String>, String> {
     let mut config = Config::new();
+    // prost indents its code anyway. Reformatting it would only wrap long lines, and take a third
+    // of the time for Temporal's API.
+    config.format(false);
     config.skip_debug(redacted::messages_with_secrets(contract));
     apply_settings(&mut config, &contract.prost);
     // Pass every extern type's path, including well-known types, so that prost's code agrees with

@@ -4,7 +4,10 @@ use clap::Parser;
 use counterpart_plane::{Plane, Settings};
 use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::{Failure, LogFormat, Signal, Signals, log};
+use std::fs::{OpenOptions, Permissions};
+use std::io::Write as _;
 use std::net::SocketAddr;
+use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -46,6 +49,7 @@ fn run(flags: Flags) -> CommandResult {
 
 async fn serve(flags: Flags) -> CommandResult {
     let mut signals = Signals::listen()?;
+    flags.kubeconfig.as_deref().map_or(Ok(()), check_replaceable)?;
     let settings = Settings {
         listen: flags.listen,
         url: flags.url,
@@ -66,16 +70,25 @@ async fn serve(flags: Flags) -> CommandResult {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The file contains a token, so only its owner may read it.
+/// Refuses to replace a file that no plane has written, such as the user's own kubeconfig.
+fn check_replaceable(path: &Path) -> Result<(), Failure> {
+    let text = path.is_file().then(|| std::fs::read(path)).transpose();
+    let text = text.map_err(|error| Failure::in_file(path, &error))?.unwrap_or_default();
+    if text.is_empty() || String::from_utf8_lossy(&text).contains("://kcp-admin:") {
+        return Ok(());
+    }
+    Err(Failure::new(format!(
+        "`{}` isn't a kubeconfig of this program, and would be replaced; choose another path",
+        path.display()
+    )))
+}
+
+/// Writes a file that only its owner may read, since it contains a token.
 fn write_private(path: &Path, text: &str) -> std::io::Result<()> {
-    use std::io::Write as _;
-    use std::os::unix::fs::OpenOptionsExt as _;
-    let mut options = std::fs::OpenOptions::new();
-    options
-        .write(true)
-        .create(true)
-        .truncate(true)
-        .mode(0o600)
-        .open(path)?
-        .write_all(text.as_bytes())
+    let mut file =
+        OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(path)?;
+    if file.metadata()?.is_file() {
+        file.set_permissions(Permissions::from_mode(0o600))?;
+    }
+    file.write_all(text.as_bytes())
 }

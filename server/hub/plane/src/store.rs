@@ -60,10 +60,15 @@ impl Store {
             return Err(io::Error::new(io::ErrorKind::InvalidInput, message));
         }
 
+        counterpart_files::ignore_unless_shared(counterpart_files::directory(path), &[]);
         let mut store = Self::default();
         let mut old = open_locked(path)?;
         let mut text = Vec::new();
         old.read_to_end(&mut text)?;
+        if text.first().is_some_and(|first| *first != b'[') {
+            let message = format!("`{}` is not a data file of this program", path.display());
+            return Err(io::Error::new(io::ErrorKind::InvalidData, message));
+        }
         // The last line is incomplete if the process was killed while it wrote.
         for line in text.split_inclusive(|byte| *byte == b'\n').filter(|line| line.ends_with(b"\n"))
         {

@@ -7,6 +7,7 @@ mod admission;
 mod bindings;
 mod client;
 mod controller;
+mod files;
 mod kubectl;
 mod malformed;
 mod objects;

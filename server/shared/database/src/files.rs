@@ -66,7 +66,7 @@ pub(crate) fn create(database: &Path) -> Result<(), OpenError> {
 }
 
 fn open_or_create(database: &Path, suffix: &str) -> Result<File, OpenError> {
-    let file =
-        private_file().create(true).truncate(false).write(true).open(with_suffix(database, suffix));
+    let path = with_suffix(&counterpart_files::link_target(database), suffix);
+    let file = private_file().create(true).truncate(false).write(true).open(path);
     file.map_err(|error| OpenError::from_io(database, &error))
 }

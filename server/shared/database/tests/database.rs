@@ -107,6 +107,12 @@ fn a_lock_has_one_holder() {
     let lock = FileLock::wait(&path, "-a").unwrap();
     assert!(matches!(FileLock::take(&path, "-a"), Err(OpenError::InUse(_))));
     FileLock::take(&path, "-b").unwrap();
+    #[cfg(unix)]
+    {
+        let link = path.with_file_name("link");
+        std::os::unix::fs::symlink(path.file_name().unwrap(), &link).unwrap();
+        assert!(matches!(FileLock::take(&link, "-a"), Err(OpenError::InUse(_))));
+    }
     drop(lock);
     FileLock::take(&path, "-a").unwrap();
     assert!(matches!(FileLock::take(&path.join("below"), "-a"), Err(OpenError::NoDirectory(_))));

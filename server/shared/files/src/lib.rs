@@ -15,7 +15,7 @@
 use std::ffi::OsString;
 use std::fs::{self, DirBuilder, File};
 use std::io::{self, ErrorKind, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// A temporary file is named `.NAME.XXXXXX.partial`, so that concurrent writers don't share one.
 const RANDOM_LENGTH: usize = 6;
@@ -147,6 +147,28 @@ fn ignore_in_git(directory: &Path) {
 /// Returns the directory that contains a file, or `.` for a bare name.
 pub fn directory(path: &Path) -> &Path {
     path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+/// Refuses a configured path that starts with `~` or a variable. Nothing expands those, so data
+/// would end up in a stray file of the working directory.
+pub fn refuse_unexpanded(path: &str) -> Result<(), String> {
+    if path.starts_with("~/") || path.starts_with('$') {
+        return Err("`~` and variables aren't expanded here; write the path in full, or start it \
+                    with `./` to use this very name"
+            .to_owned());
+    }
+    Ok(())
+}
+
+/// Returns the file that a symbolic link leads to, even if it's missing, or else the path itself.
+/// Every name of a file then finds the same lock or marker next to it.
+pub fn link_target(path: &Path) -> PathBuf {
+    // Linux follows as many, so a cycle is reported when the file is opened.
+    const MOST_LINKS: usize = 40;
+    (0..MOST_LINKS).fold(path.to_owned(), |path, _| match path.read_link() {
+        Ok(target) => path.with_file_name(target),
+        Err(_) => path,
+    })
 }
 
 fn temporary_prefix(path: &Path) -> OsString {

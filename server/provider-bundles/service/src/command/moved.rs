@@ -1,7 +1,7 @@
 //! The note that `migrate-data` leaves next to a file. The file itself stays unchanged, so the
 //! operator can return to it.
 
-use counterpart_files::write_durably;
+use counterpart_files::{link_target, write_durably};
 use counterpart_process::Failure;
 use counterpart_store::{Address, Location};
 use std::io::Write;
@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 /// An address is printed without its password.
 pub(super) fn leave_note(database: &Path, target: &Address) -> Result<(), Failure> {
-    let note = note_path(&linked(database));
+    let note = note_path(&link_target(database));
     write_durably(&note, 0o644, |file| writeln!(file, "{target}")).map_err(|error| {
         Failure::new(format!(
             "the data was copied, but a server could still use the old file; create `{}` \
@@ -22,7 +22,7 @@ pub(super) fn leave_note(database: &Path, target: &Address) -> Result<(), Failur
 /// Fails for a file that was copied. Changes to it would be lost, and its backups outdated.
 pub(super) fn refuse_if_moved(location: &Location) -> Result<(), Failure> {
     let Location::File(database) = location else { return Ok(()) };
-    let notes = [note_path(database), note_path(&linked(database))];
+    let notes = [note_path(database), note_path(&link_target(database))];
     let Some(note) = notes.into_iter().find(|note| note.exists()) else { return Ok(()) };
 
     let target = std::fs::read_to_string(&note).unwrap_or_default();
@@ -35,14 +35,6 @@ pub(super) fn refuse_if_moved(location: &Location) -> Result<(), Failure> {
     )))
 }
 
-/// Follows a symbolic link, so that every name of a file finds its note.
-fn linked(database: &Path) -> PathBuf {
-    let target = database.canonicalize().ok().filter(|_| database.is_symlink());
-    target.unwrap_or_else(|| database.to_owned())
-}
-
 fn note_path(database: &Path) -> PathBuf {
-    let mut path = database.as_os_str().to_owned();
-    path.push(".moved");
-    path.into()
+    database.with_added_extension("moved")
 }

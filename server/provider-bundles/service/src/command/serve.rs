@@ -8,8 +8,10 @@ use counterpart_process::settings::check_variables;
 use counterpart_process::{Signal, Signals, log};
 use std::process::ExitCode;
 
-/// Without these, the server trusts all of the issuer's keys, and serves its API.
-const OWN_ACCESS_VARIABLES: &[&str] = &["COUNTERPART_JWKS_FILE", "COUNTERPART_PROVIDER_BUNDLES"];
+/// Without these, the server trusts all of the issuer's keys, serves its API, and withdraws no
+/// relationship.
+const OWN_ACCESS_VARIABLES: &[&str] =
+    &["COUNTERPART_JWKS_FILE", "COUNTERPART_PROVIDER_BUNDLES", "COUNTERPART_RELATIONSHIPS_FILE"];
 
 pub(super) fn run(flags: ServeFlags) -> CommandResult {
     let settings = flags.into_settings()?;

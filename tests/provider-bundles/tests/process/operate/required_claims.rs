@@ -57,6 +57,7 @@ async fn a_misspelled_variable_does_not_leave_the_server_open() {
     let world = World::new();
     for (typo, intended) in [
         ("COUNTERPART_REQUIRED_CLAIMS", "COUNTERPART_REQUIRED_CLAIM"),
+        ("COUNTERPART_RELATIONSHIP_FILE", "COUNTERPART_RELATIONSHIPS_FILE"),
         ("COUNTERPART_JWT_TYP", "COUNTERPART_JWT_TYPE"),
         ("COUNTERPART_PROVIDER_BUNDLE", "COUNTERPART_PROVIDER_BUNDLES"),
     ] {

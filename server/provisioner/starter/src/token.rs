@@ -67,6 +67,7 @@ impl Token {
     fn parse(text: &str) -> Result<Self, &'static str> {
         match text.trim() {
             "" => Err("is empty; generate a token with `openssl rand -hex 32`"),
+            token if token.starts_with("${") => Err("is a variable that wasn't expanded"),
             token if token.bytes().all(|byte| byte.is_ascii_graphic()) => {
                 Ok(Self(token.to_owned()))
             }
@@ -90,7 +91,7 @@ mod tests {
         for text in ["a+b=", "a+b=\n", "a+b= \r\n\r\n"] {
             assert_eq!(Token::parse(text).unwrap().expose(), "a+b=");
         }
-        for text in ["", "\n", "a\nb", "Bearer a", "ä"] {
+        for text in ["", "\n", "a\nb", "Bearer a", "ä", "${TOKEN}"] {
             assert!(Token::parse(text).is_err(), "{text}");
         }
     }

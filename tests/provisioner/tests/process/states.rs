@@ -31,6 +31,8 @@ fn the_application_file_can_name_its_state() {
     site.expect(2, "status --state other.db", "there is no state at `other.db`");
     site.declare(&["db"], "state: 'postgre://team:hunter2@db/state'");
     assert!(!site.expect(2, "status", "the state must be a file path").contains("hunter2"));
+    site.declare(&["db"], "state: ${STATE_URL}");
+    site.expect(2, "apply", "variables aren't expanded here");
 }
 
 #[test]

@@ -27,6 +27,7 @@ impl FromStr for Location {
             // A mistyped URL must not become a new file, with the password in its name.
             Err("the state must be a file path or a `postgres://` URL".to_owned())
         } else {
+            counterpart_files::refuse_unexpanded(text)?;
             Ok(Self::File(text.into()))
         }
     }

@@ -14,7 +14,8 @@ use toml::{Table, Value};
 pub struct ConfigFlag {
     /// Settings file (TOML). Keys are flag names with `-` replaced by `_`, or lowercase variable
     /// names without the COUNTERPART_ prefix. Flags override environment variables, which override
-    /// the file. Relative paths are looked up in the working directory, then next to the file
+    /// the file. A relative path is looked up in the working directory and next to the file, and
+    /// must not name different files there
     #[arg(long, value_name = "FILE", global = true)]
     pub config: Option<PathBuf>,
 }
@@ -37,9 +38,8 @@ impl ConfigFlag {
         for (key, value) in self.read::<Table>()? {
             let added = find_flag(&flags, &key, &value).and_then(|flag| {
                 let name = flag.get_long().unwrap_or_default();
-                match values
-                    .insert(name.to_owned(), self.path_next_to_file(flag, &value).unwrap_or(value))
-                {
+                let located = self.path_next_to_file(flag, &value).transpose()?;
+                match values.insert(name.to_owned(), located.unwrap_or(value)) {
                     Some(_) => Err(format!(
                         "`{key}` and another key both set `--{name}`; remove one of them"
                     )),
@@ -51,9 +51,9 @@ impl ConfigFlag {
         check.finish(Some(with_defaults(command, &values)))
     }
 
-    /// A relative path that exists next to the settings file, and not in the working directory,
-    /// which takes precedence.
-    fn path_next_to_file(&self, flag: &Arg, value: &Value) -> Option<Value> {
+    /// A relative path that exists next to the settings file. It's an error if the working directory
+    /// has another file of that name, since a stray one could grant access or hide the data.
+    fn path_next_to_file(&self, flag: &Arg, value: &Value) -> Option<Result<Value, String>> {
         const SQLITE: &str = "sqlite://";
         let text = value.as_str()?;
         let names_file = flag
@@ -64,9 +64,20 @@ impl ConfigFlag {
             Some(path) => (SQLITE, path),
             None => ("", names_file.then_some(text)?),
         };
+        if let Err(reason) = counterpart_files::refuse_unexpanded(path) {
+            return Some(Err(format!("invalid `{}`: {reason}", flag_key(flag)?)));
+        }
         let found = self.config.as_ref()?.parent()?.join(path);
-        let is_only_there = !path.is_empty() && !Path::new(path).exists() && found.exists();
-        Some(Value::String(format!("{scheme}{}", found.to_str().filter(|_| is_only_there)?)))
+        let real = found.canonicalize().ok().filter(|_| !path.is_empty())?;
+        match Path::new(path).canonicalize() {
+            Ok(other) if other == real => None,
+            Ok(_) => Some(Err(format!(
+                "the path in `{}` exists both in the working directory and next to this file; use \
+                 an absolute path",
+                flag_key(flag)?
+            ))),
+            Err(_) => Some(Ok(Value::String(format!("{scheme}{}", found.to_str()?)))),
+        }
     }
 
     fn mistake(&self, reason: &str) -> String {

@@ -139,4 +139,10 @@ fn a_relative_path_is_also_looked_up_next_to_the_file() {
         read("upstream = 'a'\nkeys = 'Cargo.toml'".to_owned()).keys.as_deref(),
         Some("Cargo.toml")
     );
+    let error = run("serve --config FILE", "upstream = 'a'\nkeys = '.'").unwrap_err();
+    assert!(error.contains("`keys` exists both in the working directory and next to"), "{error}");
+    for path in ["~/keys", "$HOME/keys"] {
+        let error = run("serve --config FILE", &format!("upstream = 'sqlite://{path}'"));
+        assert!(error.unwrap_err().contains("aren't expanded"), "{path}");
+    }
 }

@@ -3,9 +3,10 @@
 //! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has
 //! changed. The references in the value follow the digest, since they decide the order of changes.
 //!
-//! *Suspected* secrets are strings with a secret's name, such as `password`, and passwords in URLs.
-//! They're hidden in output but stored as they are, since replacing stored values with digests
-//! would delete the state's history. They must not affect anything that's compared or digested.
+//! *Suspected* secrets are strings with a secret's name, such as `password`, and text that looks
+//! like a secret, such as a URL's password. They're hidden in output but stored as they are, since
+//! replacing stored values with digests would delete the state's history. They must not affect
+//! anything that's compared or digested.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -87,7 +88,12 @@ impl Secrets {
         self.learn_named(sensitive, name, value);
         let named = find_named(sensitive, name, value);
         replace_texts(value, |pointer, text| {
-            if named.contains_key(pointer) { MASK.to_owned() } else { mask_url_passwords(text) }
+            if named.contains_key(pointer) {
+                return MASK.to_owned();
+            }
+            let suspected = lock(&self.suspected);
+            let long = suspected.iter().filter(|secret| secret.len() >= SHORTEST_PART);
+            redact_patterns(&replace_ranges(text, find_secrets(text, long), MASK), MASK)
         });
     }
 
@@ -272,13 +278,6 @@ fn find_named(
         }
     });
     found
-}
-
-/// Masks the passwords in a setting's URLs, unless they're references.
-pub(crate) fn mask_url_passwords(text: &str) -> String {
-    let mut passwords = find_url_passwords(text);
-    passwords.retain(|password| !has_only_references(&text[password.clone()]));
-    replace_ranges(text, passwords, MASK)
 }
 
 /// Adds a secret's forms with and without quotes. The quotes count toward [`SHORTEST_PART`], so a

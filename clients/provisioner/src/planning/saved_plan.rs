@@ -19,7 +19,7 @@ use super::proposal::{Proposal, Scope};
 use crate::error::ControlError;
 use crate::protocol::inspect::Inspection;
 use crate::resource::{MASK, Resource, digest};
-use crate::secrets::{mask_secrets, mask_url_passwords};
+use crate::secrets::mask_secrets;
 use crate::state::{Record, Records};
 
 const FORMAT: &str = "counterpart-control plan 1";
@@ -247,7 +247,7 @@ fn real_path(path: &Path) -> PathBuf {
 fn copy_masks(current: &Value, saved: &mut Value) {
     match (current, saved) {
         (Value::String(mask), Value::String(text))
-            if mask == MASK || *mask == mask_url_passwords(text) =>
+            if mask.split_once(MASK).is_some_and(|(shown, _)| text.starts_with(shown)) =>
         {
             text.clone_from(mask);
         }

@@ -18,9 +18,11 @@ pub fn looks_like_reference(text: &str) -> bool {
         name.is_some_and(is_variable_name)
     };
     encloses("${", "}")
-        || text.starts_with("{{") && text.ends_with("}}")
+        || [("{{", "}}"), ("$(", ")")]
+            .iter()
+            .any(|(open, close)| text.starts_with(open) && text.ends_with(close))
         || ["!env ", "!file "].iter().any(|tag| text.starts_with(tag))
-        || [("$", ""), ("$(", ")"), ("%", "%"), ("env:", "")].into_iter().any(is_whole)
+        || [("$", ""), ("%", "%"), ("env:", "")].into_iter().any(is_whole)
 }
 
 /// Whether a value is a URL whose password [looks like a reference](looks_like_reference). A shell
@@ -57,6 +59,7 @@ mod tests {
             "${{ secrets.A }}",
             "$A",
             "$(A)",
+            "$(cat password.txt)",
             "%A%",
             "{{ a }}",
             "env:A",

@@ -13,9 +13,9 @@ use crate::{SECRET_WORDS, find_url_passwords, is_secret_name};
 const ACTIONS: [&str; 9] =
     ["*", "admin", "create", "delete", "get", "list", "read", "update", "write"];
 
-/// The first words of what OpenTofu prints in place of a value.
-const PLACEHOLDERS: [&str; 5] =
-    ["(ephemeral", "(known", "(sensitive", "(sensitive)", "(write-only"];
+/// The first words of a reference, and of what OpenTofu prints in place of a value.
+const PLACEHOLDERS: [&str; 6] =
+    ["${{", "(ephemeral", "(known", "(sensitive", "(sensitive)", "(write-only"];
 
 /// A name with a word such as `password`, and the sign that assigns its value.
 ///
@@ -26,7 +26,8 @@ static NAME: LazyLock<Regex> = LazyLock::new(|| {
     // compile.
     let words = SECRET_WORDS.join("|").replace('_', "[_.-]?");
     let name = format!("[[:word:].-]*(?i:(?:{words})s?)(?:[A-Z0-9_.-][[:word:][:^ascii:].-]*)?");
-    expression(&format!(r#"(?P<name>{name})(?P<sign>["']?\s*[:=]\s*)"#))
+    // `Pwd` only counts in a connection string, since `PWD` is also the working directory.
+    expression(&format!(r#"(?P<name>{name}|;(?i:pwd))(?P<sign>["']?\s*[:=]\s*)"#))
 });
 
 static VALUE: LazyLock<Regex> =
@@ -151,6 +152,7 @@ mod tests {
                 "passphrase=[redacted] access-key=[redacted] key=c",
             ),
             ("ältere_password_für_db=abc", "ältere_password_für_db=[redacted]"),
+            ("Server=h;Pwd=abc;Port=1 PWD=/srv", "Server=h;Pwd=[redacted];Port=1 PWD=/srv"),
             ("token='cut off", "token=[redacted]"),
         ] {
             assert_eq!(redact(text), expected);
@@ -173,6 +175,7 @@ mod tests {
             "secretmanager.versions.access: denied",
             "the scopes secrets:read and token:* are missing",
             "password:",
+            "password=${{ db.password }}",
         ] {
             assert_eq!(redact(text), text);
         }

@@ -254,6 +254,19 @@ fn a_saved_plan_that_shows_such_a_string_is_applied() {
 }
 
 #[test]
+fn a_plan_hides_a_secret_within_a_setting_with_a_harmless_name() {
+    let site = Site::new();
+    site.declare(
+        &["db, settings: {token: hunter2, a: 'app/hunter2', b: 'h=1 password=hunter3'}"],
+        "",
+    );
+    for command in ["plan", "plan --json"] {
+        let printed = site.expect(0, command, "h=1 password=(sensitive)");
+        assert!(printed.contains("app/(sensitive)") && !printed.contains("hunter"), "{printed}");
+    }
+}
+
+#[test]
 fn status_hides_the_secrets_in_outputs_even_without_their_values() {
     let site = Site::new();
     site.cloud().host = "app/hunter-one@moon pg://app:hunter-two@moon".to_owned();

@@ -86,6 +86,9 @@ impl Module {
             }
         }
         damage.extend(secrets);
+        // The plan still had their applied values.
+        let released = record.fixed_variables.iter().filter(|name| !self.declaration.fixes(name));
+        damage.extend(released.map(|name| format!("the provisioner no longer sets `{name}`")));
         if !damage.is_empty() {
             // Variables can't be read back from resources, so after drift, any of the stored
             // settings may be wrong. Report none.

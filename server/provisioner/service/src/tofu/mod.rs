@@ -209,6 +209,7 @@ impl DynamicResource for Module {
         record.forget_plans();
         record.is_imported = false;
         record.allowed_duplicates.clear();
+        record.fixed_variables = self.declaration.fixed(&instance.name).keys().cloned().collect();
         record.write(&instance).await?;
         outputs
     }

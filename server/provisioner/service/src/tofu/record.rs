@@ -44,6 +44,10 @@ pub(super) struct Record {
     /// until an apply succeeds.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) allowed_duplicates: BTreeSet<String>,
+    /// The variables that the operator set in the last successful apply. Earlier releases didn't
+    /// record them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) fixed_variables: BTreeSet<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -151,6 +151,24 @@ fn an_operators_unexpanded_secret_is_an_error() {
 }
 
 #[test]
+fn a_variable_that_the_operator_stops_setting_is_drift() {
+    let Some(mut scene) = Scene::with_note() else { return };
+    let fixed = Map::from_iter([("note".to_owned(), json!("a"))]);
+    scene.world.write(
+        "module/main.tf",
+        &NOTE.replace(r#""note" { type = string"#, r#""note" { default = "b""#),
+    );
+    scene.configure("module".as_ref(), "name_variable = 'name'", &fixed);
+    scene.declare(&[resource("one", &json!({}))]);
+    scene.expect(&["apply", "--yes"], 0, "succeeded");
+
+    scene.configure("module".as_ref(), "name_variable = 'name'", &Map::new());
+    scene.expect(&["drift"], 0, "the provisioner no longer sets `note`");
+    scene.expect(&["apply", "--yes"], 0, r#""a" -> "b""#);
+    scene.expect(&["apply", "--yes"], 0, "up to date");
+}
+
+#[test]
 fn a_url_under_a_secret_name_is_hidden_unless_it_is_a_secrets_address() {
     let Some(mut scene) = Scene::new() else { return };
     let hook = r#"output "hook_secret" { value = "https://hooks.test/T0/blue-otter" }"#;
@@ -163,6 +181,17 @@ fn a_url_under_a_secret_name_is_hidden_unless_it_is_a_secrets_address() {
     let outputs = &scene.world.json(&["status"])[0]["outputs"];
     assert_eq!(outputs["hook_secret"], "(sensitive)");
     assert!(outputs["password"].as_str().unwrap().starts_with("https://"), "{outputs}");
+
+    // Nor does a plan show it, once a reference has copied it into a setting.
+    let declare = |note: &str| {
+        let two = resource("two", &json!({ "note": note }));
+        scene.declare(&[resource("one", &json!({ "note": "a" })), two]);
+    };
+    declare("${{ one.hook_secret }}");
+    scene.expect(&["apply", "--yes"], 0, "succeeded");
+    declare("at ${{ one.hook_secret }}");
+    let plan = scene.world.json(&["plan"]).to_string();
+    assert!(plan.contains("at (sensitive)") && !plan.contains("blue-otter"), "{plan}");
 }
 
 #[test]

@@ -96,7 +96,7 @@ impl Scene {
         let entry = json!({
             "kind": "managed-resource", "type": "module", "provisioner": format!("http://{}", self.address()),
             "settings": { "type": "object" },
-            "outputs": { "type": "object", "properties": { "password": { "type": "string", "x-sensitive": true } } },
+            "outputs": { "type": "object", "properties": { "hook_secret": {}, "password": { "type": "string", "x-sensitive": true } } },
         });
         self.world.write("catalogue.yaml", &json!({ "types": [entry] }).to_string());
     }

@@ -4,7 +4,7 @@ use super::MAX_DEPTH;
 use super::builder::Builder;
 use super::document::{Tag, Text};
 use super::findings::{Fault, Findings, too_deep, too_many};
-use counterpart_diagnostic::{Code, Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, codes};
 
 mod number;
 mod string;
@@ -31,7 +31,6 @@ pub(super) fn scan(
     match scanner.peek() {
         None => Ok(()),
         Some(_) => Err(scanner.fault(
-            codes::load::JSON_SYNTAX,
             scanner.at,
             scanner.token_end(),
             "unexpected text after the end of the document",
@@ -51,6 +50,10 @@ struct Scanner<'a> {
 impl Scanner<'_> {
     fn peek(&self) -> Option<u8> {
         self.bytes.get(self.at).copied()
+    }
+
+    fn rest(&self) -> &[u8] {
+        self.bytes.get(self.at..).unwrap_or_default()
     }
 
     fn skip_space(&mut self) {
@@ -180,7 +183,6 @@ impl Scanner<'_> {
             None => format!("`{}`", found.escape_default()),
         };
         let mut fault = self.fault(
-            codes::load::JSON_SYNTAX,
             self.at,
             end,
             &format!("expected {expected}, found {found}"),
@@ -209,7 +211,6 @@ impl Scanner<'_> {
     /// An error at the end of the document.
     fn ended(&self, expected: &str) -> Fault {
         let mut fault = self.fault(
-            codes::load::JSON_SYNTAX,
             self.at,
             self.at,
             &format!("expected {expected}, found the end of the document"),
@@ -222,15 +223,10 @@ impl Scanner<'_> {
         fault
     }
 
-    fn fault(
-        &self,
-        code: &'static Code,
-        start: usize,
-        end: usize,
-        message: &str,
-        label: &str,
-    ) -> Fault {
-        Diagnostic::error(code, message).at(self.findings.span(start, end), label).into()
+    fn fault(&self, start: usize, end: usize, message: &str, label: &str) -> Fault {
+        Diagnostic::error(codes::load::JSON_SYNTAX, message)
+            .at(self.findings.span(start, end), label)
+            .into()
     }
 }
 

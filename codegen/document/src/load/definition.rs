@@ -4,7 +4,6 @@
 //! must be known. They also can't all be [generic](is_generic): a reference can point anywhere in a
 //! file, and most configuration files have an object such as `{ name: db }`.
 
-use super::edit::children;
 use super::place::{Kind, Place};
 use super::{Member, Node};
 
@@ -139,7 +138,7 @@ fn keys(kind: Kind) -> &'static [&'static str] {
 
 fn has_keys(node: Node<'_>, lists: &[&str]) -> bool {
     let is_known = |value: Node<'_>| value.key().is_some_and(|key| is_listed(key, lists));
-    mostly(node, is_known) && children(node).any(|value| is_known(value) && !is_generic(value))
+    mostly(node, is_known) && node.children().any(|value| is_known(value) && !is_generic(value))
 }
 
 /// Each list separates its keys with spaces.
@@ -169,6 +168,6 @@ fn is_map_of(node: Node<'_>, is_entry: impl Fn(Node<'_>) -> bool) -> bool {
 /// Returns true if more children pass a test than fail it. Extensions don't count.
 fn mostly(node: Node<'_>, passes: impl Fn(Node<'_>) -> bool) -> bool {
     let counted =
-        children(node).filter(|child| !child.key().is_some_and(|key| key.starts_with("x-")));
+        node.children().filter(|child| !child.key().is_some_and(|key| key.starts_with("x-")));
     counted.map(|child| if passes(child) { 1 } else { -1 }).sum::<i64>() > 0
 }

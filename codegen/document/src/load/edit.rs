@@ -45,7 +45,7 @@ impl Value {
             Kind::Array => (Tag::Array, ""),
             Kind::Object => (Tag::Object, ""),
         };
-        let children = children(node).enumerate().filter_map(|(index, child)| {
+        let children = node.children().enumerate().filter_map(|(index, child)| {
             Some((child.key().map(str::to_owned), map(index, child)?))
         });
         Self { tag, text: text.to_owned(), children: children.collect() }
@@ -102,7 +102,7 @@ impl Document {
     }
 
     fn depth(&self, id: NodeId) -> usize {
-        std::iter::successors(Some(self.node(id)), |node| node.parent()).count()
+        self.node(id).ancestors().count()
     }
 
     fn merge(&mut self, id: u32, value: &Value, depth: usize) -> Edited {
@@ -180,7 +180,7 @@ impl Document {
     }
 
     fn children(&self, parent: u32) -> Vec<u32> {
-        children(self.node(NodeId(parent))).map(|child| child.id().0).collect()
+        self.node(NodeId(parent)).children().map(|child| child.id().0).collect()
     }
 
     /// Sets the children of an array or object.
@@ -201,11 +201,6 @@ impl Document {
             self.sorted.insert(parent, sorted.into_boxed_slice());
         }
     }
-}
-
-/// Returns the items of an array, or the values of an object.
-pub(super) fn children(parent: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    parent.items().chain(parent.members().map(|member| member.value))
 }
 
 const TOO_LARGE: &str = "the action makes the document too large or too deeply nested";

@@ -13,7 +13,6 @@ use super::definition::{
     is_definition, is_notation, is_only_prose, is_only_type, is_schema_file, is_schema_keyword,
 };
 use super::descriptions::is_markdown;
-use super::edit::children;
 use super::place::{Kind, Place};
 use super::reference::{Base, Reference, is_reference, percent_decode};
 use super::{Files, Lookup, Node, Workspace};
@@ -90,7 +89,7 @@ fn is_covered<'w>(node: Node<'w>, targets: &HashSet<Node<'w>>) -> bool {
         && node.parent() == Some(node.document().root());
     targets.contains(&node)
         || is_heading
-        || is_container && children(node).all(|one| is_covered(one, targets))
+        || is_container && node.children().all(|one| is_covered(one, targets))
 }
 
 pub(super) fn refusal(path: &Path) -> String {
@@ -133,7 +132,7 @@ impl<'w> Search<'w> {
         if !self.seen.insert((node, place)) {
             return;
         }
-        for child in children(node) {
+        for child in node.children() {
             match child.key() {
                 Some(key) if child.as_str().is_some() && is_reference(child) => {
                     let expected = match key {

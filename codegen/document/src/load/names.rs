@@ -11,7 +11,7 @@ impl Workspace {
     /// `listPets`, `GET /pets` or `Pet.owner.name`.
     pub fn name_of(&self, node: Node<'_>) -> String {
         let mut names = Vec::new();
-        for outer in std::iter::successors(Some(node), |inner| inner.parent()) {
+        for outer in node.ancestors() {
             if let Some(name) = self.own_name(outer) {
                 names.push(name);
                 break;
@@ -47,7 +47,7 @@ impl Workspace {
             return Some(id.to_owned());
         }
 
-        let outwards = std::iter::successors(Some(node), |inner| inner.parent());
+        let outwards = node.ancestors();
         let below_root = outwards.filter(|outer| outer.parent().is_some()).take(4);
         let keys: Vec<&str> = below_root.map(Node::key).collect::<Option<_>>()?;
         match keys.as_slice() {

@@ -149,6 +149,11 @@ impl<'a> Node<'a> {
         (parent != NONE).then(|| Self::new(self.document, parent))
     }
 
+    /// The value itself, and then each value around it, up to the root.
+    pub fn ancestors(self) -> impl Iterator<Item = Node<'a>> {
+        std::iter::successors(Some(self), |node| node.parent())
+    }
+
     pub fn is_object(self) -> bool {
         self.raw().tag == Tag::Object
     }
@@ -184,6 +189,11 @@ impl<'a> Node<'a> {
             document: self.document,
             next: if self.is_object() { self.raw().first } else { NONE },
         })
+    }
+
+    /// The items of an array, or the values of an object. Empty for other types.
+    pub fn children(self) -> impl Iterator<Item = Node<'a>> {
+        self.items().chain(self.members().0)
     }
 
     /// The value of an entry with this name.

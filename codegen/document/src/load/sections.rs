@@ -13,7 +13,7 @@ use std::collections::HashSet;
 use counterpart_core::formats::json_pointer;
 use counterpart_diagnostic::Diagnostics;
 
-use super::edit::{Value, children};
+use super::edit::Value;
 use super::place::{Kind, Place};
 use super::{Node, Version, Workspace};
 use crate::resolve::Resolver;
@@ -76,7 +76,7 @@ fn references<'w>(resolver: &Resolver<'w>) -> Vec<(Node<'w>, Place)> {
             found.push((node, place));
         }
         waiting.extend(target(resolver, node).map(|target| (target, place)));
-        waiting.extend(children(node).map(|child| (child, place_of(child, place))));
+        waiting.extend(node.children().map(|child| (child, place_of(child, place))));
     }
     found
 }
@@ -85,8 +85,7 @@ fn references<'w>(resolver: &Resolver<'w>) -> Vec<(Node<'w>, Place)> {
 /// reference to a value around it stays, since its replacement would contain it again.
 fn entries<'w>(resolver: &Resolver<'w>, holder: Node<'w>, place: Place) -> Option<Value> {
     let section = target(resolver, holder).filter(|section| reference(*section).is_none())?;
-    if std::iter::successors(holder.parent(), |inner| inner.parent()).any(|outer| outer == section)
-    {
+    if holder.ancestors().skip(1).any(|outer| outer == section) {
         return None;
     }
     let text = holder.get("$ref")?.as_str()?;

@@ -68,9 +68,7 @@ impl<'w> Identifiers<'w> {
         if self.ids.is_empty() {
             return node.document().root();
         }
-        let around = std::iter::successors(Some(node), |node| node.parent());
-        around
-            .into_iter()
+        node.ancestors()
             .find(|node| own_id(*node).is_some())
             .unwrap_or_else(|| node.document().root())
     }
@@ -83,7 +81,7 @@ pub(super) fn own_id(node: Node<'_>) -> Option<Node<'_>> {
 /// The base URI for references in a node: the path of the document, combined with each outer `$id`.
 pub(super) fn base(workspace: &Workspace, node: Node<'_>) -> String {
     let path = workspace.path(node.source()).unwrap_or_else(|| Path::new(""));
-    let around: Vec<Node<'_>> = std::iter::successors(Some(node), |node| node.parent()).collect();
+    let around: Vec<Node<'_>> = node.ancestors().collect();
     let ids = around.into_iter().rev().filter_map(|node| own_id(node)?.as_str());
     ids.fold(path.display().to_string(), |base, id| {
         absolute(&base, id.split('#').next().unwrap_or_default())

@@ -85,7 +85,7 @@ pub(super) fn report(
 }
 
 fn has_overlay_value(node: Node<'_>) -> bool {
-    let mut children = node.items().chain(node.members().map(|member| member.value));
+    let mut children = node.children();
     node.is_from_overlay() || children.any(has_overlay_value)
 }
 

@@ -226,7 +226,7 @@ impl<'w> Copier<'_, 'w> {
         for link in &chain {
             let is_unreached =
                 *link != parent.node && is_ignored_reference(parent.node, parent.place);
-            for node in link.items().chain(link.members().map(|member| member.value)) {
+            for node in link.children() {
                 let name = node.key().unwrap_or_default();
                 let place = node.key().map_or(parent.place.item(), |name| {
                     if is_map && parent.place == Place::Prose {

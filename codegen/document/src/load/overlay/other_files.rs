@@ -87,7 +87,7 @@ fn missed_places(action: Node<'_>, workspace: &Workspace) -> Vec<String> {
         // A filter can select a reference in the root for what's behind it.
         let node = if node.source() == root.source() { behind(node).unwrap_or(node) } else { node };
         if node.source() == root.source() {
-            let mut outwards = std::iter::successors(Some(node), |inner| inner.parent());
+            let mut outwards = node.ancestors();
             let item = outwards.find(|outer| path_items.contains(outer))?;
             return (!updated.contains(&node)).then(|| format!("#{}", item.pointer()));
         }

@@ -1,6 +1,5 @@
 //! Evaluates JSONPath (RFC 9535), without slices and functions.
 
-use crate::load::edit::children;
 use crate::load::node::{Kind, Node};
 use std::cmp::Ordering;
 use std::collections::HashSet;
@@ -74,7 +73,7 @@ impl<'a> Scope<'_, 'a> {
         while let Some(node) = waiting.pop() {
             if !node.is_empty() && seen.insert(node) {
                 found.push(node);
-                waiting.extend(children(node).chain((self.target)(node)));
+                waiting.extend(node.children().chain((self.target)(node)));
             }
         }
         found
@@ -132,9 +131,9 @@ impl Selector {
                     at.and_then(|at| parent.item(at)).or_else(|| parent.get(&index.to_string())),
                 );
             }
-            Self::All => found.extend(children(parent)),
+            Self::All => found.extend(parent.children()),
             Self::Filter(filter) => {
-                found.extend(children(parent).filter(|child| filter.holds(*child, scope)));
+                found.extend(parent.children().filter(|child| filter.holds(*child, scope)));
             }
         }
     }

@@ -241,7 +241,7 @@ impl<'w> Plan<'w> {
     /// The closest `consumes` or `produces` around a value, or else that of the root document. An
     /// empty list counts.
     fn listed_types(&mut self, node: Node<'w>, name: &str) -> Vec<&'w str> {
-        let holders = std::iter::successors(Some(node), |inner| inner.parent()).chain([self.root]);
+        let holders = node.ancestors().chain([self.root]);
         let list = holders
             .filter_map(|holder| holder.get(name))
             .find(|list| list.is_array() || list.as_str().is_some());

@@ -120,7 +120,7 @@ impl<'a> Bundle<'a> {
         // Other parts of the root document may be left out, but not those around the reference.
         let Inlining { open, budget, .. } = &self.inlining;
         let is_in_place = open.is_empty() && holder.source() == self.root.source();
-        let mut around = std::iter::successors(holder.parent(), |inner| inner.parent());
+        let mut around = holder.ancestors().skip(1);
         if is_in_place && around.any(|outer| outer == target) {
             return Some(format!("#{}", fragment(&target.pointer())));
         }
@@ -156,7 +156,7 @@ impl<'a> Bundle<'a> {
 /// Estimates the bytes that a copy of a value takes, including its indentation.
 fn size(node: Node<'_>, depth: usize) -> usize {
     let texts = [node.key(), node.scalar_text()].into_iter().flatten();
-    let children = node.items().chain(node.members().map(|member| member.value));
+    let children = node.children();
     let inner = texts.map(str::len).chain(children.map(|child| size(child, depth + 1)));
     VALUE_SIZE + 2 * depth + inner.sum::<usize>()
 }

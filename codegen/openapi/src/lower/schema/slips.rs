@@ -59,7 +59,7 @@ fn is_required_anyway(flag: Node<'_>) -> bool {
     }
 
     // A body's schema is in a media type, which is in `content`.
-    let mut outwards = std::iter::successors(schema.parent(), |inner| inner.parent()).take(3);
+    let mut outwards = schema.ancestors().skip(1).take(3);
     schema.key() == Some("schema")
         && outwards.any(|owner| owner.get("required").and_then(Node::as_bool) == Some(true))
 }

@@ -98,7 +98,7 @@ impl<'a> SchemaReader<'a> {
 
 /// The component that a schema is in, if [`SchemaReader::meant_schema`] can lead to it.
 pub(crate) fn holder_of(schema: Node<'_>) -> Option<Node<'_>> {
-    let mut outer = std::iter::successors(schema.parent(), |node| node.parent()).take(3);
+    let mut outer = schema.ancestors().skip(1).take(3);
     outer.find(|holder| held_schema(*holder) == Some(schema))
 }
 
@@ -150,7 +150,7 @@ fn is_bare_object(facts: &Facts<'_>) -> bool {
 
 /// The name of the nearest property, parameter or named schema around a keyword.
 fn owner_name(keyword: Node<'_>) -> Option<&str> {
-    std::iter::successors(keyword.parent(), |node| node.parent()).find_map(|node| {
+    keyword.ancestors().skip(1).find_map(|node| {
         let is_listed = matches!(node.parent()?.key(), Some("properties" | "schemas" | "$defs"));
         if is_listed { node.key() } else { node.get("in").and(node.get("name"))?.as_str() }
     })

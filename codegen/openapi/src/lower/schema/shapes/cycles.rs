@@ -162,7 +162,7 @@ impl<'a> Schemas<'a> {
         let mut restricting = all.iter().filter(|node| !self.reader.is_unrestricted(**node));
         let (Some(&schema), None) = (restricting.next(), restricting.next()) else { return None };
         // Moving an enclosing schema would invalidate this one's target.
-        let mut enclosing = std::iter::successors(schema.parent(), |outer| outer.parent());
+        let mut enclosing = schema.ancestors().skip(1);
         let is_moved = |outer: Node<'a>| self.cycles.found.contains_key([outer].as_slice());
         if self.cycles.only_schemas || enclosing.any(is_moved) {
             return None;

@@ -99,8 +99,7 @@ impl<'a> Schemas<'a> {
         let pointed: Vec<_> =
             restricting.iter().map(|node| self.reader.pointed(*node)).collect::<Option<_>>()?;
         restricting.into_iter().zip(&pointed).find_map(|(node, own)| {
-            let is_inside = std::iter::successors(Some(node), |node| node.parent())
-                .any(|outer| outer == own.target);
+            let is_inside = node.ancestors().any(|outer| outer == own.target);
             let facts = self.reader.facts(own.target);
             let extends = pointed.iter().all(|other| {
                 facts.sources.contains(&other.target) && (other.nullable || !own.nullable)

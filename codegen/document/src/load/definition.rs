@@ -94,7 +94,7 @@ pub(super) fn is_schema_file(root: Node<'_>) -> bool {
     let specific = known.iter().filter(|entry| is_specific(entry)).count();
 
     let is_half_known = specific > 0 && known.len() >= others.len();
-    match root.get("type").and_then(Node::as_str) {
+    match root.get_str("type") {
         Some(name) => JSON_TYPES.contains(&name) && (is_half_known || specific > 1),
         None => is_half_known,
     }

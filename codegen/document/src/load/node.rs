@@ -208,6 +208,31 @@ impl<'a> Node<'a> {
         self.members().0.find(|value| value.key().unwrap_or_default() == name)
     }
 
+    /// The value of an entry, if it's a string.
+    pub fn get_str(self, name: &str) -> Option<&'a str> {
+        self.get(name)?.as_str()
+    }
+
+    /// Whether an entry exists and is the boolean `true`.
+    pub fn is_true(self, name: &str) -> bool {
+        self.get(name).and_then(Self::as_bool) == Some(true)
+    }
+
+    /// The items of the array in an entry. Empty if the entry is missing or has another type.
+    pub fn items_of(self, name: &str) -> impl Iterator<Item = Node<'a>> + use<'a> {
+        self.get(name).into_iter().flat_map(Self::items)
+    }
+
+    /// The entries of the object in an entry. Empty if the entry is missing or has another type.
+    pub fn members_of(self, name: &str) -> impl Iterator<Item = Member<'a>> + use<'a> {
+        self.get(name).into_iter().flat_map(Self::members)
+    }
+
+    /// Like [`Self::members_of`], but without the names.
+    pub fn values_of(self, name: &str) -> impl Iterator<Item = Node<'a>> + use<'a> {
+        self.members_of(name).map(|member| member.value)
+    }
+
     pub fn item(self, index: usize) -> Option<Self> {
         self.items().nth(index)
     }

@@ -88,7 +88,7 @@ fn entries<'w>(resolver: &Resolver<'w>, holder: Node<'w>, place: Place) -> Optio
     if holder.ancestors().skip(1).any(|outer| outer == section) {
         return None;
     }
-    let text = holder.get("$ref")?.as_str()?;
+    let text = holder.get_str("$ref")?;
     let separator = if text.contains('#') { "" } else { "#" };
     Some(Value::mapped(section, &|index, entry| {
         if entry.key().is_some_and(|name| holder.get(name).is_some()) {

@@ -87,7 +87,7 @@ fn no_version(root: Node<'_>) -> Diagnostic {
         .at(root.span(), "expected an object"),
     };
     // This is how the files that configure buf begin.
-    if matches!(root.get("version").and_then(Node::as_str), Some("v1beta1" | "v1" | "v2")) {
+    if matches!(root.get_str("version"), Some("v1beta1" | "v1" | "v2")) {
         return fault.help(
             "if this is a file such as `buf.yaml`, pass its directory instead, or the output of \
              `buf build --output api.binpb`",

@@ -203,7 +203,7 @@ impl Workspace {
     /// Returns a hash of the file that an object's `$ref` names, if that file doesn't belong to the
     /// contract. It's only comparable within one process.
     pub fn refused_file_hash(&self, node: Node<'_>) -> Option<u64> {
-        let Base::File(file) = Reference::parse(node.get("$ref")?.as_str()?).base else {
+        let Base::File(file) = Reference::parse(node.get_str("$ref")?).base else {
             return None;
         };
         self.refused.get(&join(self.path(node.source())?, file)).copied()

@@ -67,7 +67,7 @@ pub(super) fn chain(nodes: &[Node<'_>]) -> Diagnostic {
 
 pub(super) fn remote(reference: Node<'_>, uri: &str) -> Diagnostic {
     let root = reference.ancestors().last();
-    if root.and_then(|root| root.get("$self")?.as_str()) == Some(uri) {
+    if root.and_then(|root| root.get_str("$self")) == Some(uri) {
         let local = reference.as_str().and_then(|text| text.strip_prefix(uri)).unwrap_or_default();
         let message = "references through `$self` are not supported";
         return Diagnostic::skipped(codes::resolve::REMOTE, message)

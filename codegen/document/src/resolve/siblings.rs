@@ -60,7 +60,7 @@ pub(super) fn report(
     let is_in_target = |member: &Member<'_>| target.and_then(|it| it.get(member.name)).is_some();
     let diagnostic = match position {
         _ if is_overlaid => {
-            let reference = node.get("$ref").and_then(Node::as_str).unwrap_or_default();
+            let reference = node.get_str("$ref").unwrap_or_default();
             diagnostic.note("an overlay has added this").help(overlay_reference_help(reference))
         }
         Position::Object if ignored.iter().all(is_in_target) => {
@@ -73,7 +73,7 @@ pub(super) fn report(
     };
     // A target that builds on other schemas may have a property from there.
     let plain = target.filter(|it| it.get("allOf").or(it.get("$ref")).is_none());
-    for property in node.get("properties").into_iter().flat_map(Node::members) {
+    for property in node.members_of("properties") {
         if plain
             .is_some_and(|it| it.get("properties").and_then(|all| all.get(property.name)).is_none())
         {

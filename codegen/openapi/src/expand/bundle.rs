@@ -63,7 +63,7 @@ impl<'a> Bundle<'a> {
     pub(super) fn with_entries(mut self, lowered: &Lowered<'a>) -> Self {
         if lowered.is_merged {
             let mut entries = Entries::new(self.resolver.workspace());
-            for section in self.root.get("components").into_iter().flat_map(Node::members) {
+            for section in self.root.members_of("components") {
                 let place = Place::Components.member(section.name);
                 if matches!(place, Place::All(kind) if kind.section().is_some()) {
                     entries.add(self.resolver, section.value.members().map(|entry| entry.value));

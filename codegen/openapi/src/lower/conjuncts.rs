@@ -54,7 +54,7 @@ impl<'a> Lowering<'a> {
             .collect();
         let mut properties: Vec<Property<'a>> = Vec::new();
         for conjunct in &conjuncts {
-            for member in conjunct.get("properties").into_iter().flat_map(Node::members) {
+            for member in conjunct.members_of("properties") {
                 match properties.iter_mut().find(|known| known.name == member.name) {
                     Some(known) => known.schema = member.value,
                     None => properties.push(Property {

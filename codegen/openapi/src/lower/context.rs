@@ -231,7 +231,7 @@ impl<'a> Lowering<'a> {
 
     /// Checks the names of properties in `examples` and `externalDocs`.
     pub(super) fn known_aside(&mut self, node: Node<'a>) {
-        for example in node.get("examples").into_iter().flat_map(Node::members) {
+        for example in node.members_of("examples") {
             self.known(example.value, "an example", EXAMPLE);
         }
         if let Some(elsewhere) = node.get("externalDocs") {

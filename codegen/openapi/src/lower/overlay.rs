@@ -112,7 +112,7 @@ pub(super) fn schema_text(workspace: &Workspace, schema: Node<'_>) -> String {
 pub(super) fn repaired_path(item: Node<'_>) -> Option<String> {
     let paths = item.parent().filter(|paths| paths.key() == Some("paths"))?;
     let repaired = path::repaired(item.key()?)?;
-    let mut existing = paths.get(&repaired).into_iter().flat_map(Node::members);
+    let mut existing = paths.members_of(&repaired);
     let overlaps = existing.any(|member| {
         (Method::KEYS.contains(&member.name) || matches!(member.name, "query" | "$ref"))
             && item.get(member.name).is_some()
@@ -197,7 +197,7 @@ fn step(node: Node<'_>) -> Option<String> {
         return Some(format!("[?@ == {}]", quoted(text)));
     }
 
-    let text = |key: &str| node.get(key).and_then(Node::as_str).map(quoted);
+    let text = |key: &str| node.get_str(key).map(quoted);
     match (text("name"), text("in")) {
         (Some(name), Some(place)) => Some(format!("[?@.name == {name} && @.in == {place}]")),
         _ => parent.items().position(|item| item == node).map(|index| format!("[{index}]")),

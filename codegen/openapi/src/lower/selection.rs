@@ -196,7 +196,7 @@ fn expand(pattern: &str, known: &BTreeSet<&str>) -> Vec<String> {
 }
 
 fn tags<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
-    site.operation.get("tags").into_iter().flat_map(Node::items).filter_map(Node::as_str)
+    site.operation.items_of("tags").filter_map(Node::as_str)
 }
 
 fn names<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {

@@ -130,9 +130,8 @@ impl<'w> Reader<'_, 'w> {
             let Some(node) = self.node(&member.origin) else { continue };
             let mut details = self.keywords(node);
             let mut schemas = targets(self.resolver, node, Position::Schema).into_iter();
-            details.is_read_only = member.read_only
-                || schemas
-                    .any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true));
+            details.is_read_only =
+                member.read_only || schemas.any(|schema| schema.is_true("readOnly"));
             self.keep(&member.origin, details);
         }
     }
@@ -144,7 +143,7 @@ impl<'w> Reader<'_, 'w> {
             for (keyword, words) in [("type", "kind"), ("openIdConnectUrl", "`openIdConnectUrl`")] {
                 facts.extend(text(node, keyword).map(|value| (words.to_owned(), value.to_owned())));
             }
-            for flow in entries(node, "flows") {
+            for flow in node.values_of("flows") {
                 for keyword in ["authorizationUrl", "tokenUrl", "refreshUrl"] {
                     let words =
                         format!("`{keyword}` of the flow `{}`", flow.key().unwrap_or_default());
@@ -161,9 +160,9 @@ fn servers(holder: Node<'_>) -> BTreeSet<String> {
     /// Each URL costs a pass over all variables.
     const MOST_VARIABLES: usize = 16;
     let mut urls = BTreeSet::new();
-    for server in holder.get("servers").into_iter().flat_map(Node::items) {
+    for server in holder.items_of("servers") {
         let Some(template) = text(server, "url") else { continue };
-        let variables: Vec<Node<'_>> = entries(server, "variables").take(MOST_VARIABLES).collect();
+        let variables: Vec<Node<'_>> = server.values_of("variables").take(MOST_VARIABLES).collect();
         let with_defaults = |url: String| {
             let default =
                 |variable: &Node<'_>| text(*variable, "default").unwrap_or_default().to_owned();
@@ -174,11 +173,7 @@ fn servers(holder: Node<'_>) -> BTreeSet<String> {
         };
         urls.insert(with_defaults(template.to_owned()));
         for variable in &variables {
-            let values = variable
-                .get("enum")
-                .into_iter()
-                .flat_map(Node::items)
-                .filter_map(Node::scalar_text);
+            let values = variable.items_of("enum").filter_map(Node::scalar_text);
             urls.extend(values.map(|value| with_defaults(fill(template, *variable, value))));
         }
     }
@@ -202,9 +197,4 @@ fn targets<'w>(resolver: &Resolver<'w>, node: Node<'w>, position: Position) -> V
 
 fn text<'w>(node: Node<'w>, name: &str) -> Option<&'w str> {
     node.get(name)?.scalar_text()
-}
-
-/// The values of the object `name`.
-fn entries<'w>(node: Node<'w>, name: &str) -> impl Iterator<Item = Node<'w>> + use<'w> {
-    node.get(name).into_iter().flat_map(Node::members).map(|member| member.value)
 }

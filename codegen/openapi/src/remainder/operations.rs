@@ -10,7 +10,7 @@ use counterpart_model::{
     SkippedOperation, Type, UnreadPart,
 };
 
-use super::{Reader, entries, servers, targets, text};
+use super::{Reader, servers, targets, text};
 use crate::{declared_operations, literal};
 
 const RESTRICTIONS: &[&str] = &[
@@ -40,7 +40,7 @@ impl<'w> Reader<'_, 'w> {
             self.contract.all_operations().map(|operation| operation.origin.span).collect();
         let webhooks = if root.get("webhooks").is_some() { "webhooks" } else { "x-webhooks" };
         for (section, is_webhook) in [("paths", false), ("x-ms-paths", false), (webhooks, true)] {
-            for item in entries(root, section) {
+            for item in root.values_of(section) {
                 let key = item.key().unwrap_or_default();
                 let path = if is_webhook { format!("/{key}") } else { key.to_owned() };
                 let items = targets(self.resolver, item, Position::PathItem);
@@ -128,7 +128,7 @@ impl<'w> Reader<'_, 'w> {
         if let Some(body) = node.get("requestBody").filter(|_| operation.body.is_none()) {
             details.unread.push((UnreadPart::Body, self.fingerprint(body)));
         }
-        for callback in entries(node, "callbacks") {
+        for callback in node.values_of("callbacks") {
             let name = callback.key().unwrap_or_default();
             let urls = targets(self.resolver, callback, Position::Object)
                 .into_iter()
@@ -157,7 +157,7 @@ impl<'w> Reader<'_, 'w> {
         let Some(node) = self.node(origin) else { return };
         let mut details = self.keywords(node);
         // A response has no media type in the contract if HTTP allows no body for it.
-        for media in entries(node, "content").filter(|_| !known.is_empty()) {
+        for media in node.values_of("content").filter(|_| !known.is_empty()) {
             let name = media.key().unwrap_or_default();
             let is_copy_of = |other: &KnownMedia<'_>| {
                 let other = media
@@ -179,7 +179,7 @@ impl<'w> Reader<'_, 'w> {
             };
             details.unread.push((UnreadPart::Media(name.to_owned()), fingerprint));
         }
-        for header in entries(node, "headers") {
+        for header in node.values_of("headers") {
             let name = header.key().unwrap_or_default();
             if headers.iter().all(|known| known.name.wire != name)
                 && !name.eq_ignore_ascii_case("content-type")

@@ -332,7 +332,7 @@ fn is_ignored_reference(node: Node<'_>, place: Place) -> bool {
         (Place::Data, Some(name)) => name == "enum",
         _ => true,
     };
-    is_ignored && node.get("$ref").and_then(Node::as_str).is_some()
+    is_ignored && node.get_str("$ref").is_some()
 }
 
 fn is_ignored(keyword: &str, parent: Use<'_>) -> bool {

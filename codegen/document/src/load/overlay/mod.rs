@@ -163,7 +163,7 @@ fn adds_protection(target: &Query, update: Node<'_>) -> bool {
     let is_named = |wanted: &str| {
         selectors.iter().any(|selector| matches!(selector, Selector::Name(name) if name == wanted))
     };
-    let is_true = |key: &str| update.get(key).and_then(Node::as_bool) == Some(true);
+    let is_true = |key: &str| update.is_true(key);
     is_named("security") && !is_named("properties")
         || update.at("/security/0").is_some()
         || update.at("/x-counterpart/gate").is_some()

@@ -14,12 +14,12 @@ const OWNERS: ErrorFor = ErrorFor::OwnersUnlessAccepted;
 
 /// Warns about each action that only changes some of the values that it describes.
 pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &mut Diagnostics) {
-    let mut paths = workspace.root().get("paths").into_iter().flat_map(Node::members);
+    let mut paths = workspace.root().members_of("paths");
     if !workspace.is_split() && paths.all(|path| path.value.get("$ref").is_none()) {
         return;
     }
 
-    let actions = overlay.get("actions").into_iter().flat_map(Node::items);
+    let actions = overlay.items_of("actions");
     for action in actions {
         let Some(target) = action.get("target") else { continue };
         let files = missed_places(action, workspace);
@@ -110,6 +110,6 @@ fn updated_alike<'w>(action: Node<'_>, root: Node<'w>) -> HashSet<Node<'w>> {
 }
 
 fn target_query(action: Node<'_>) -> Option<Query> {
-    let (query, _) = parse::query(action.get("target")?.as_str()?).ok()?;
+    let (query, _) = parse::query(action.get_str("target")?).ok()?;
     Some(query)
 }

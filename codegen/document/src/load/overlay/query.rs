@@ -93,7 +93,7 @@ impl Query {
         for segment in &self.segments {
             let next = segment.select(nodes.clone(), Scope::plain(root));
             if next.is_empty() {
-                return nodes.into_iter().find_map(|node| node.get("$ref")?.as_str());
+                return nodes.into_iter().find_map(|node| node.get_str("$ref"));
             }
             nodes = next;
         }

@@ -6,7 +6,7 @@
 
 use super::parameter::{Encoding, Serialization, keywords};
 use super::plan::{Plan, Role};
-use super::value::{Object, Value, is_definition, text, texts, values};
+use super::value::{Object, Value, is_definition, texts};
 use crate::load::Node;
 use counterpart_core::media_type::lowercase_essence;
 use std::collections::HashMap;
@@ -38,7 +38,7 @@ impl<'w> Plan<'w> {
         let media_types = self.response_types(target, node);
         let mut response = Object::default();
         if target == node {
-            self.visit(values(node, "headers"), Role::Header);
+            self.visit(node.values_of("headers"), Role::Header);
             self.visit(node.get("schema"), Role::Schema);
         } else if media_types == self.response_types(target, target) {
             return Object::redirected(node, target);
@@ -70,7 +70,8 @@ impl<'w> Plan<'w> {
             let value = Value::Object(Object::single("$ref", origin, Value::Reference(schema)));
             content.push_object(media_type, origin, Object::single("schema", origin, value));
         }
-        let description = text(reference, "description").or_else(|| text(schema, "description"));
+        let description =
+            reference.get_str("description").or_else(|| schema.get_str("description"));
         let mut response =
             Object::single("description", origin, Value::text(description.unwrap_or_default()));
         response.push_object("content", origin, content);
@@ -209,7 +210,8 @@ impl<'w> Plan<'w> {
     /// body only if an example shows one.
     fn response_types(&mut self, response: Node<'w>, user: Node<'w>) -> Vec<&'w str> {
         self.work += response.get("examples").map_or(0, Node::len);
-        let of_examples: Vec<&'w str> = values(response, "examples")
+        let of_examples: Vec<&'w str> = response
+            .values_of("examples")
             .filter_map(Node::key)
             .filter(|name| name.contains('/'))
             .collect();
@@ -252,7 +254,7 @@ impl<'w> Plan<'w> {
 
 impl Field<'_> {
     fn is_required(&self) -> bool {
-        self.parameter.get("required").and_then(Node::as_bool) == Some(true)
+        self.parameter.is_true("required")
     }
 }
 
@@ -268,7 +270,7 @@ fn with_schema<'w>(schema: Node<'w>, user: Node<'w>) -> Object<'w> {
 }
 
 fn has_structure(schema: Node<'_>) -> bool {
-    matches!(text(schema, "type"), Some("object" | "array"))
+    matches!(schema.get_str("type"), Some("object" | "array"))
         || ["properties", "allOf"].iter().any(|keyword| schema.get(keyword).is_some())
 }
 

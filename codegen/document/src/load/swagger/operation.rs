@@ -3,7 +3,7 @@
 use super::parameter::Place;
 use super::plan::{Plan, Role};
 use super::root::schemes;
-use super::value::{Object, Value, is_extension, values};
+use super::value::{Object, Value, is_extension};
 use crate::load::Node;
 use crate::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_diagnostic::{Diagnostic, codes};
@@ -28,7 +28,7 @@ impl<'w> Plan<'w> {
 
     pub(super) fn operation(&mut self, node: Node<'w>, path_item: Node<'w>) -> Object<'w> {
         self.visit(
-            values(node, "responses").filter(|response| !is_extension(*response)),
+            node.values_of("responses").filter(|response| !is_extension(*response)),
             Role::Response,
         );
         self.report_own_schemes(node);
@@ -78,7 +78,7 @@ impl<'w> Plan<'w> {
     }
 
     fn parameters_in(&self, holder: Node<'w>, places: &[Place]) -> Vec<Node<'w>> {
-        let declared = holder.get("parameters").into_iter().flat_map(Node::items);
+        let declared = holder.items_of("parameters");
         declared.filter(|parameter| places.contains(&self.place(*parameter))).collect()
     }
 

@@ -1,7 +1,7 @@
 //! Parameters, form fields and header fields, whose keywords become a `schema` and a `style`.
 
 use super::plan::Plan;
-use super::value::{Object, Value, text};
+use super::value::{Object, Value};
 use crate::load::Node;
 use counterpart_diagnostic::{Diagnostic, codes, is_spelling_of};
 
@@ -71,7 +71,7 @@ pub(super) struct Serialization<'w> {
 impl<'w> Plan<'w> {
     pub(super) fn place(&self, parameter: Node<'w>) -> Place {
         let parameter = self.references.follow(parameter);
-        match text(parameter, "in") {
+        match parameter.get_str("in") {
             Some("body") => Place::Body,
             Some("formData") if parameter.get("name").is_some() => Place::Form,
             Some("query") => Place::Query,
@@ -106,14 +106,14 @@ impl<'w> Plan<'w> {
         };
         let described = self.references.follow(described.unwrap_or(node));
         let items = described.get("items");
-        if !text(described, "type").map_or(items.is_some(), |name| name == "array") {
+        if !described.get_str("type").map_or(items.is_some(), |name| name == "array") {
             return Serialization { schema, style: Object::default() };
         }
         self.report_invalid(node, &["collectionFormat"]);
         let format = if self.has_files(node) {
             "multi"
         } else {
-            text(node, "collectionFormat").unwrap_or("csv")
+            node.get_str("collectionFormat").unwrap_or("csv")
         };
         let origin = node.get("collectionFormat").or_else(|| node.get("type")).unwrap_or(node);
         let Some(style) = style(format, encoding, origin) else {
@@ -122,7 +122,7 @@ impl<'w> Plan<'w> {
         };
         if let Some(items) = items {
             let item = self.references.follow(items);
-            if text(item, "type") == Some("array") {
+            if item.get_str("type") == Some("array") {
                 self.report_format(node, items, "the nested array format");
                 schema.set("items", items, Value::Object(string_schema(items)));
                 schema.remove(&["default", "enum"]);
@@ -142,7 +142,7 @@ impl<'w> Plan<'w> {
         let described = self.references.follow(node.get("schema").unwrap_or(node));
         let single =
             described.get("items").map_or(described, |items| self.references.follow(items));
-        text(single, "type") == Some("file") || text(single, "format") == Some("binary")
+        single.get_str("type") == Some("file") || single.get_str("format") == Some("binary")
     }
 
     fn with_schema(&mut self, node: Node<'w>, encoding: Encoding) -> Object<'w> {

@@ -2,7 +2,7 @@
 
 use super::parameter::Place;
 use super::plan::{Plan, Role};
-use super::value::{Object, Value, is_extension, text, texts, values};
+use super::value::{Object, Value, is_extension, texts};
 use crate::load::{Node, Version};
 use counterpart_diagnostic::{Diagnostic, codes};
 
@@ -26,13 +26,16 @@ impl<'w> Plan<'w> {
             root,
             &["definitions", "parameters", "responses", "securityDefinitions"],
         );
-        self.visit(values(root, "definitions"), Role::Schema);
-        self.visit(values(root, "parameters"), Role::Parameter);
-        self.visit(values(root, "responses"), Role::Response);
-        self.visit(values(root, "securityDefinitions"), Role::SecurityScheme);
-        self.visit(values(root, "paths").filter(|item| !is_extension(*item)), Role::PathItem);
-        self.visit(values(root, "x-webhooks"), Role::PathItem);
-        self.visit(values(root, "x-ms-paths").filter(|item| !is_extension(*item)), Role::PathItem);
+        self.visit(root.values_of("definitions"), Role::Schema);
+        self.visit(root.values_of("parameters"), Role::Parameter);
+        self.visit(root.values_of("responses"), Role::Response);
+        self.visit(root.values_of("securityDefinitions"), Role::SecurityScheme);
+        self.visit(root.values_of("paths").filter(|item| !is_extension(*item)), Role::PathItem);
+        self.visit(root.values_of("x-webhooks"), Role::PathItem);
+        self.visit(
+            root.values_of("x-ms-paths").filter(|item| !is_extension(*item)),
+            Role::PathItem,
+        );
         let mut document = self.with_components(root);
         document.set("swagger", root, Value::text(Version::V3_0.written()));
         document.rename("swagger", "openapi");
@@ -78,7 +81,7 @@ impl<'w> Plan<'w> {
         let Some(origin) = filled("host").or_else(|| filled("basePath")) else {
             return Object::default();
         };
-        let path = text(root, "basePath").unwrap_or_default().trim_matches('/');
+        let path = root.get_str("basePath").unwrap_or_default().trim_matches('/');
         let urls: Vec<String> = match filled("host") {
             Some(host) => {
                 let url =
@@ -120,7 +123,7 @@ pub(super) fn schemes(holder: Node<'_>) -> Vec<&'static str> {
 pub(super) fn security_scheme(node: Node<'_>) -> Object<'_> {
     const OF_FLOW: &[&str] = &["authorizationUrl", "tokenUrl", "scopes"];
     let mut scheme = Object::copy_of(node);
-    if text(node, "type") == Some("basic") {
+    if node.get_str("type") == Some("basic") {
         scheme.set("type", node, Value::text("http"));
         scheme.push("scheme", node, Value::text("basic"));
     }

@@ -2,7 +2,7 @@
 
 use super::plan::{Plan, Role};
 use super::references::References;
-use super::value::{Object, Value, is_definition, text, texts, values};
+use super::value::{Object, Value, is_definition, texts};
 use crate::load::{Identity, Node, Workspace};
 use std::collections::{HashMap, HashSet};
 
@@ -22,7 +22,7 @@ impl<'w> Inheritance<'w> {
     pub(super) fn find(workspace: &'w Workspace, references: &References<'w>) -> Self {
         let mut found = Self::default();
         for definition in
-            workspace.documents().flat_map(|document| values(document.root(), "definitions"))
+            workspace.documents().flat_map(|document| document.root().values_of("definitions"))
         {
             let schema = references.follow(definition);
             let is_alias = schema != definition && is_definition(schema);
@@ -30,7 +30,7 @@ impl<'w> Inheritance<'w> {
                 continue;
             }
             found.names.insert(schema.identity(), definition.key().unwrap_or_default());
-            for part in all_of(schema).filter(|part| part.get("$ref").is_some()) {
+            for part in schema.items_of("allOf").filter(|part| part.get("$ref").is_some()) {
                 found.subtypes.entry(references.follow(part).identity()).or_default().push(schema);
             }
         }
@@ -50,7 +50,7 @@ impl<'w> Inheritance<'w> {
         let mut done = 0;
         while let Some(parent) = all.get(done).copied() {
             done += 1;
-            if text(parent, "discriminator").is_none_or(|own| own == property) {
+            if parent.get_str("discriminator").is_none_or(|own| own == property) {
                 let subtypes = self.subtypes.get(&parent.identity()).into_iter().flatten();
                 all.extend(subtypes.copied().filter(|subtype| seen.insert(subtype.identity())));
             }
@@ -119,7 +119,7 @@ impl<'w> Plan<'w> {
 }
 
 fn convert_nullable<'w>(node: Node<'w>, schema: &mut Object<'w>) {
-    let is_true = |name: &&str| node.get(name).and_then(Node::as_bool) == Some(true);
+    let is_true = |name: &&str| node.is_true(name);
     let Some(extension) = ["x-nullable", "x-isnullable"].into_iter().find(is_true) else { return };
     schema.rename(extension, "nullable");
     if let Some(reference) = node.get("$ref") {
@@ -160,14 +160,10 @@ fn convert_type_list<'w>(list: Node<'w>, keywords: &mut Object<'w>) {
     }
 }
 
-fn all_of(schema: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    schema.get("allOf").into_iter().flat_map(Node::items)
-}
-
 /// Includes keywords that Swagger 2.0 lacks, since documents use them and lowering supports them.
 fn subschemas(schema: Node<'_>) -> impl Iterator<Item = Node<'_>> {
     let named =
-        ["properties", "definitions"].into_iter().flat_map(move |name| values(schema, name));
+        ["properties", "definitions"].into_iter().flat_map(move |name| schema.values_of(name));
     let keywords = ["items", "additionalProperties", "not", "allOf", "anyOf", "oneOf"];
     let unnamed = keywords.into_iter().filter_map(move |name| schema.get(name));
     named.chain(unnamed.flat_map(|value| value.items().chain([value])))

@@ -115,19 +115,9 @@ impl<'w> Object<'w> {
     }
 }
 
-/// The text of a property.
-pub(super) fn text<'w>(object: Node<'w>, name: &str) -> Option<&'w str> {
-    object.get(name)?.as_str()
-}
-
 /// The strings in a list. A single string counts as a list of one.
 pub(super) fn texts(list: Node<'_>) -> impl Iterator<Item = &str> {
     list.items().chain([list]).filter_map(Node::as_str)
-}
-
-/// The values in the object that is a property of `object`.
-pub(super) fn values<'w>(object: Node<'w>, name: &str) -> impl Iterator<Item = Node<'w>> + use<'w> {
-    object.get(name).into_iter().flat_map(Node::members).map(|member| member.value)
 }
 
 pub(super) fn is_extension(node: Node<'_>) -> bool {

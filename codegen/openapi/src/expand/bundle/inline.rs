@@ -87,7 +87,7 @@ impl<'a> Bundle<'a> {
     pub(super) fn inline(&mut self, holder: Node<'a>, place: Place) -> Option<Literal> {
         let is_path_item = place == Place::One(Kind::PathItem);
         let position = if is_path_item { Position::PathItem } else { Position::Object };
-        holder.get("$ref")?.as_str()?;
+        holder.get_str("$ref")?;
         let resolved = self.resolver.follow(holder, position, &mut self.said)?;
         let target = resolved.direct_target();
 

@@ -16,7 +16,8 @@ const OMITTED: &[&str] = &["description", "title", "example", "examples", "defau
 pub(super) fn listing<'a>(lowering: &Lowering<'a>, body: Node<'a>, held: &[&str]) -> Vec<String> {
     let mut parts: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for schema in applicable_schemas(lowering, body) {
-        let dependent = entries(schema, "dependentRequired").chain(entries(schema, "dependencies"));
+        let dependent =
+            schema.values_of("dependentRequired").chain(schema.values_of("dependencies"));
         let required = dependent.chain(schema.get("required")).flat_map(Node::items);
         for name in required.filter_map(Node::as_str) {
             parts.entry(name).or_default();
@@ -25,7 +26,7 @@ pub(super) fn listing<'a>(lowering: &Lowering<'a>, body: Node<'a>, held: &[&str]
         let is_allowed = |part: &Node<'a>| {
             part.as_bool() != Some(false) && !part.get("not").is_some_and(Node::is_empty)
         };
-        for part in entries(schema, "properties").filter(is_allowed) {
+        for part in schema.values_of("properties").filter(is_allowed) {
             let Some(name) = part.key().filter(|name| !held.contains(name)) else { continue };
             let copy = copy_of(lowering, part).to_json();
             if part.source() != body.source() && copy.contains("\"$ref\"") {
@@ -96,16 +97,11 @@ fn applicable_schemas<'a>(lowering: &Lowering<'a>, schema: Node<'a>) -> Vec<Node
                 let get = |keyword| node.get(keyword);
                 let lists = ["allOf", "oneOf", "anyOf"].into_iter().filter_map(get);
                 waiting.extend(lists.flat_map(Node::items).chain(get("then")).chain(get("else")));
-                waiting.extend(entries(node, "dependentSchemas"));
-                waiting.extend(entries(node, "dependencies"));
+                waiting.extend(node.values_of("dependentSchemas"));
+                waiting.extend(node.values_of("dependencies"));
                 found.push(node);
             }
         }
     }
     found
-}
-
-/// The values in the object of a keyword.
-fn entries<'a>(schema: Node<'a>, keyword: &str) -> impl Iterator<Item = Node<'a>> + use<'a> {
-    schema.get(keyword).into_iter().flat_map(Node::members).map(|member| member.value)
 }

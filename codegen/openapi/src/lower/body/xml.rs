@@ -195,9 +195,7 @@ impl<'a> Walk<'_, 'a> {
         else {
             return schema;
         };
-        let mut others = union
-            .items()
-            .filter(|variant| variant.get("type").and_then(Node::as_str) != Some("null"));
+        let mut others = union.items().filter(|variant| variant.get_str("type") != Some("null"));
         match (others.next(), others.next()) {
             (Some(only), None) => only,
             _ => schema,

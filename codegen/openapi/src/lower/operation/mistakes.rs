@@ -81,7 +81,7 @@ pub(super) fn check_authorization(
     security: Option<&Security>,
 ) {
     let Some((parameter, mut cause)) = lowering.skipped.authorization.take() else { return };
-    let is_required = parameter.get("required").and_then(Node::as_bool) == Some(true);
+    let is_required = parameter.is_true("required");
     let is_unstated =
         [site.operation, lowering.root].iter().all(|one| one.get("security").is_none());
     if is_required && is_unstated && lowering.options.has_server() && site.webhook.is_none() {
@@ -122,12 +122,11 @@ pub(super) fn check_token_endpoint(
     }
 
     let is_own_url = |url: &String| {
-        let mut servers = lowering.root.get("servers").into_iter().flat_map(Node::items);
+        let mut servers = lowering.root.items_of("servers");
         url.strip_suffix(site.path.trim_start_matches('/')).is_some_and(|base| {
             let base = base.trim_end_matches('/');
             let is_base = |server: &str| server.trim_end_matches('/') == base;
-            base.is_empty()
-                || servers.any(|one| one.get("url").and_then(Node::as_str).is_some_and(is_base))
+            base.is_empty() || servers.any(|one| one.get_str("url").is_some_and(is_base))
         })
     };
     let schemes = &lowering.schemes.all;
@@ -185,7 +184,7 @@ fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {
 }
 
 fn report_no_content(lowering: &mut Lowering<'_>, site: &Site<'_>, response: &Response) {
-    let mut written = site.operation.get("responses").into_iter().flat_map(Node::members);
+    let mut written = site.operation.members_of("responses");
     let Some(written) = written.find(|one| status::parse(one.name) == Some(response.status)) else {
         return;
     };
@@ -228,8 +227,8 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
         .filter_map(|item| item.get("parameters"))
         .flat_map(Node::items)
         .filter_map(|parameter| lowering.object(parameter))
-        .filter(|parameter| parameter.get("in").and_then(Node::as_str) == Some("path"))
-        .filter_map(|parameter| parameter.get("name")?.as_str())
+        .filter(|parameter| parameter.get_str("in") == Some("path"))
+        .filter_map(|parameter| parameter.get_str("name"))
         .collect();
     let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
     let added: Vec<String> = template

@@ -43,8 +43,8 @@ fn keep_constant_query<'a>(resolver: &Resolver<'a>, found: &mut Found<'a>) {
     let listed = holders.filter_map(|holder| holder.get("parameters")).flat_map(Node::items);
     let declared: Vec<&str> = listed
         .filter_map(|node| resolver.follow(node, Position::Object, &mut Diagnostics::default()))
-        .filter(|parameter| parameter.node.get("in").and_then(Node::as_str) == Some("query"))
-        .filter_map(|parameter| parameter.node.get("name")?.as_str())
+        .filter(|parameter| parameter.node.get_str("in") == Some("query"))
+        .filter_map(|parameter| parameter.node.get_str("name"))
         .collect();
 
     found.template.query.retain(|(name, value)| {

@@ -162,8 +162,8 @@ fn repair(
         return Some(text.to_owned());
     }
 
-    let servers = lowering.root.get("servers").into_iter().flat_map(Node::items);
-    let repaired = path::with_slash(text, servers.filter_map(|one| one.get("url")?.as_str()));
+    let servers = lowering.root.items_of("servers");
+    let repaired = path::with_slash(text, servers.filter_map(|one| one.get_str("url")));
     // The messages don't name the path, so that all paths share one diagnostic.
     let code = codes::operation::PATH_TEMPLATE;
     lowering.diagnostics.push(match repaired {

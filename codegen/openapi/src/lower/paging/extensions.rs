@@ -21,8 +21,8 @@ pub(super) fn extension(operation: Node<'_>) -> Option<Extension> {
 }
 
 fn azure(node: Node<'_>) -> Option<PageRule> {
-    let next = node.get("nextLinkName")?.as_str()?;
-    let items = node.get("itemName").and_then(Node::as_str).unwrap_or("value");
+    let next = node.get_str("nextLinkName")?;
+    let items = node.get_str("itemName").unwrap_or("value");
     Some(PageRule::next_url(property(next)).items(property(items)))
 }
 
@@ -35,13 +35,13 @@ fn dropshot(node: Node<'_>) -> Option<PageRule> {
 fn speakeasy(node: Node<'_>) -> Option<PageRule> {
     let input = |kind: &str| {
         let mut inputs = node.get("inputs")?.items();
-        let input = inputs.find(|input| input.get("type").and_then(Node::as_str) == Some(kind))?;
-        let name = input.get("name")?.as_str()?;
-        let is_in_body = input.get("in").and_then(Node::as_str) == Some("requestBody");
+        let input = inputs.find(|input| input.get_str("type") == Some(kind))?;
+        let name = input.get_str("name")?;
+        let is_in_body = input.get_str("in") == Some("requestBody");
         Some(if is_in_body { property(name) } else { name.to_owned() })
     };
-    let output = |name: &str| node.get("outputs")?.get(name)?.as_str();
-    let rule = match node.get("type")?.as_str()? {
+    let output = |name: &str| node.get("outputs")?.get_str(name);
+    let rule = match node.get_str("type")? {
         "cursor" => speakeasy_cursor(input("cursor")?, output("nextCursor")?)?,
         "url" => PageRule::next_url(pointer(output("nextUrl")?)?),
         "offsetLimit" => match input("page") {

@@ -31,11 +31,10 @@ fn move_fields(workspace: &Workspace, parameter: Node<'_>) -> Option<Vec<String>
     let mut properties = Vec::new();
     let mut required = Vec::new();
     let mut media_type = "application/x-www-form-urlencoded";
-    for field in list.items().filter(|one| one.get("in").and_then(Node::as_str) == Some("formData"))
-    {
-        let name = overlay::yaml_string(field.get("name")?.as_str()?);
+    for field in list.items().filter(|one| one.get_str("in") == Some("formData")) {
+        let name = overlay::yaml_string(field.get_str("name")?);
         let schema = field.get("schema").unwrap_or(field);
-        let text = |keyword| schema.get(keyword).and_then(Node::as_str);
+        let text = |keyword| schema.get_str(keyword);
         let schema = if text("type") == Some("file") || text("format") == Some("binary") {
             media_type = "multipart/form-data";
             overlay::FILE.to_owned()
@@ -45,7 +44,7 @@ fn move_fields(workspace: &Workspace, parameter: Node<'_>) -> Option<Vec<String>
             overlay::schema_text(workspace, schema)
         };
         properties.push(format!("{name}: {schema}"));
-        if field.get("required").and_then(Node::as_bool) == Some(true) {
+        if field.is_true("required") {
             required.push(name);
         }
     }

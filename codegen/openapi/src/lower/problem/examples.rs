@@ -11,7 +11,7 @@ pub(super) fn docs_of<'a>(
     discriminator: &str,
     code: &str,
 ) -> Option<Docs> {
-    for example in media.get("examples").into_iter().flat_map(Node::members) {
+    for example in media.members_of("examples") {
         let Some(resolved) = lowering.follow(example.value) else { continue };
         let node = resolved.node;
         let value = node.get("value").and_then(|value| value.get(discriminator));

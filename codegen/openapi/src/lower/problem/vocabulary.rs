@@ -6,7 +6,7 @@
 use super::super::context::Lowering;
 use super::super::operation::Site;
 use super::super::status;
-use counterpart_document::load::{Identity, Node};
+use counterpart_document::load::Identity;
 use counterpart_document::resolve::Position;
 use counterpart_model::Status;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +18,7 @@ pub(in super::super) fn scan<'a>(
 ) -> BTreeSet<Identity> {
     let mut statuses: BTreeMap<Identity, BTreeSet<Status>> = BTreeMap::new();
     for site in sites {
-        let responses = site.operation.get("responses").into_iter().flat_map(Node::members);
+        let responses = site.operation.members_of("responses");
         for member in responses {
             let Some(status) =
                 status::parse(member.name).filter(|status| status::is_error(*status) == Some(true))
@@ -26,7 +26,7 @@ pub(in super::super) fn scan<'a>(
                 continue;
             };
             let Some(answer) = lowering.survey(member.value, Position::Object) else { continue };
-            for media in answer.node.get("content").into_iter().flat_map(Node::members) {
+            for media in answer.node.members_of("content") {
                 let Some(schema) = media.value.get("schema") else { continue };
                 if let Some(schema) = lowering.survey(schema, Position::Schema) {
                     statuses.entry(schema.node.identity()).or_default().insert(status);

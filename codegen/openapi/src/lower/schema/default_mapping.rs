@@ -34,7 +34,7 @@ fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> O
         Some(follow(schema)?.node)
     };
     let discriminator = keyword.parent()?;
-    let property = discriminator.get("propertyName")?.as_str()?;
+    let property = discriminator.get_str("propertyName")?;
     let key = overlay::yaml_string(property);
     let tag_of = |variant: Node<'a>| Some(follow(variant.get("properties")?.get(property)?)?.node);
     let restrict = |variant: Node<'a>, rule: &str| {
@@ -52,7 +52,7 @@ fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> O
     let mut actions = vec![overlay::remove_at(&overlay::target(workspace, discriminator)?)];
     let mut excluded = Vec::new();
     for variant in variants.iter().copied().filter(|variant| *variant != default) {
-        let mapping = discriminator.get("mapping").into_iter().flat_map(Node::members);
+        let mapping = discriminator.members_of("mapping");
         let own = mapping.filter(|entry| mapped(entry.value) == Some(variant));
         let mut values: Vec<String> = own.map(|entry| overlay::yaml_string(entry.name)).collect();
         if values.is_empty() {
@@ -64,7 +64,7 @@ fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> O
         if tag_of(variant).is_none_or(|tag| tag.get("const").or(tag.get("enum")).is_none()) {
             missing.push(restrict(variant, &format!("enum: [{}]", values.join(", "))));
         }
-        let mut required = variant.get("required").into_iter().flat_map(Node::items);
+        let mut required = variant.items_of("required");
         if required.all(|name| name.as_str() != Some(property)) {
             missing.push(format!("required: [{key}]"));
         }

@@ -333,7 +333,7 @@ pub(crate) struct FinishedSchemas<'a> {
 /// The title or summary, and the description.
 pub(crate) fn docs(node: Node<'_>) -> Docs {
     let text = |name: &str| {
-        let text: Vec<&str> = node.get(name)?.as_str()?.trim().lines().map(str::trim_end).collect();
+        let text: Vec<&str> = node.get_str(name)?.trim().lines().map(str::trim_end).collect();
         (!text.is_empty()).then(|| text.join("\n"))
     };
     Docs { summary: text("title").or_else(|| text("summary")), description: text("description") }

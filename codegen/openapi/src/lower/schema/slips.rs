@@ -54,14 +54,13 @@ pub(super) fn is_restriction(keyword: Keyword, value: Node<'_>) -> bool {
 fn is_required_anyway(flag: Node<'_>) -> bool {
     let Some(schema) = flag.parent() else { return false };
     if let Some(object) = object_of(schema) {
-        let mut names = object.get("required").into_iter().flat_map(Node::items);
+        let mut names = object.items_of("required");
         return names.any(|name| name.as_str() == schema.key());
     }
 
     // A body's schema is in a media type, which is in `content`.
     let mut outwards = schema.ancestors().skip(1).take(3);
-    schema.key() == Some("schema")
-        && outwards.any(|owner| owner.get("required").and_then(Node::as_bool) == Some(true))
+    schema.key() == Some("schema") && outwards.any(|owner| owner.is_true("required"))
 }
 
 /// Returns the object that has a schema among its `properties`.

@@ -96,7 +96,7 @@ fn misplaced(code: &'static Code, key: Node<'_>) -> Diagnostic {
 
 /// Reports a list next to the `$ref` that leads to `operation`, unless that has the same list.
 fn next_to_reference(list: Node<'_>, operation: Node<'_>) -> Option<Diagnostic> {
-    let reference = list.parent()?.get("$ref")?.as_str()?;
+    let reference = list.parent()?.get_str("$ref")?;
     if operation.get("security").map(literal) == Some(literal(list)) {
         return None;
     }

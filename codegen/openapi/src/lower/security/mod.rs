@@ -78,7 +78,7 @@ fn flows<'a>(lowering: &mut Lowering<'a>, scheme: Node<'a>) -> Flows {
         lowering.known(flow.value, "a flow", FLOW);
     }
     let url = |flow: Node<'a>, name: &str| {
-        flow.get(name)?.as_str().filter(|url| !url.is_empty()).map(str::to_owned)
+        flow.get_str(name).filter(|url| !url.is_empty()).map(str::to_owned)
     };
     let client_credentials = flows.get("clientCredentials");
     let scopes =
@@ -142,7 +142,7 @@ fn with_type_help(diagnostic: Diagnostic, lowering: &Lowering<'_>, scheme: Node<
     if lowering.is_swagger() {
         return diagnostic.help("set `type` to `basic`, `apiKey` or `oauth2`");
     }
-    let text = |key| scheme.get(key).and_then(Node::as_str);
+    let text = |key| scheme.get_str(key);
     let update = match (text("type"), text("in"), text("name")) {
         _ if text("scheme").is_some() => "{ type: http }",
         (Some("basic"), ..) => "{ type: http, scheme: basic }",
@@ -337,7 +337,7 @@ fn report_undefined(lowering: &mut Lowering<'_>, site: &Site<'_>, entry: Node<'_
 /// scheme's name. Returns `None` unless the URI leads to a scheme of the root document.
 fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> {
     let (document, name) = entry.key()?.split_once("#/components/securitySchemes/")?;
-    let own = lowering.root.get("$self").and_then(Node::as_str);
+    let own = lowering.root.get_str("$self");
     let is_defined = lowering.schemes.all.iter().any(|scheme| scheme.name.wire == name);
     (is_defined && (document.is_empty() || own == Some(document)))
         .then(|| renamed(lowering, entry, name))

@@ -82,7 +82,7 @@ impl<'a> Schemas<'a> {
             self.assert_combined(node, &mut all);
         }
         self.inlining.depth -= 1;
-        let nullable = node.get("nullable").and_then(Node::as_bool).unwrap_or_default();
+        let nullable = node.is_true("nullable");
         if nullable && !all.is_empty() {
             return vec![Assertion::AnyOf(vec![vec![Assertion::Types(vec![JsonType::Null])], all])];
         }
@@ -250,7 +250,7 @@ impl<'a> Schemas<'a> {
 
     /// Assertions for `allOf`, unions and conditions.
     fn assert_combined(&mut self, node: Node<'a>, all: &mut Vec<Assertion>) {
-        for part in node.get("allOf").into_iter().flat_map(Node::items) {
+        for part in node.items_of("allOf") {
             all.extend(self.assertions(part));
         }
         for (name, rule) in [("oneOf", UnionRule::OneOf), ("anyOf", UnionRule::AnyOf)] {

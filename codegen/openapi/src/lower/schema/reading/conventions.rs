@@ -112,7 +112,7 @@ impl<'a> SchemaReader<'a> {
         reference: Node<'a>,
         mut facts: Rc<Facts<'a>>,
     ) -> Rc<Facts<'a>> {
-        let is_set = |keyword| reference.get(keyword).and_then(Node::as_bool) == Some(true);
+        let is_set = |keyword| reference.is_true(keyword);
         let (is_read_only, is_write_only) = (is_set("readOnly"), is_set("writeOnly"));
         if !self.is_literal && (is_read_only || is_write_only) {
             let notes = &mut Rc::make_mut(&mut facts).notes;

@@ -147,7 +147,7 @@ impl<'a> SchemaReader<'a> {
 }
 
 fn is_nullable(part: Node<'_>) -> bool {
-    part.get("nullable").and_then(Node::as_bool).unwrap_or_default()
+    part.is_true("nullable")
 }
 
 /// Returns `true` for `nullable: true` in a part of `allOf` without `type`. There is no type that

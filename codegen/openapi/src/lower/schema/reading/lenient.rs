@@ -131,7 +131,7 @@ fn right_reference(
     inner: Node<'_>,
     is_swagger: bool,
 ) -> Option<String> {
-    let file = wrong.get("$ref").and_then(Node::as_str).and_then(|text| text.split('#').next());
+    let file = wrong.get_str("$ref").and_then(|text| text.split('#').next());
     let file = file.unwrap_or_default();
     if is_swagger {
         let pointer = holder.pointer();
@@ -140,7 +140,7 @@ fn right_reference(
         return has_schema.then(|| format!("{file}#/{}/{name}/schema", written_list(holder, true)));
     }
 
-    let own = inner.get("$ref").and_then(Node::as_str).filter(|_| file.is_empty());
+    let own = inner.get_str("$ref").filter(|_| file.is_empty());
     Some(own.map_or_else(|| format!("{file}#{}", inner.pointer()), str::to_owned))
 }
 

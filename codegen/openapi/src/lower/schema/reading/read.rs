@@ -167,9 +167,7 @@ impl<'a> SchemaReader<'a> {
             return;
         };
         let sharpened = if lower { "exclusiveMinimum" } else { "exclusiveMaximum" };
-        let exclusive = exclusive
-            || self.version == Version::V3_0
-                && node.get(sharpened).and_then(Node::as_bool).unwrap_or_default();
+        let exclusive = exclusive || self.version == Version::V3_0 && node.is_true(sharpened);
         let end = End { node: value, exclusive };
         if lower {
             facts.number.raise_minimum(end);
@@ -299,9 +297,9 @@ fn read_notation<'a>(node: Node<'a>, facts: &mut Facts<'a>) {
     let Some(notation) = node.get(extension::COUNTERPART).filter(|found| found.is_object()) else {
         return;
     };
-    let flag = |name: &str| notation.get(name).and_then(Node::as_bool).unwrap_or_default();
+    let flag = |name: &str| notation.is_true(name);
     facts.text.trim = flag("trim");
     facts.notes.secret = flag("secret");
-    let members = notation.get("unique-by").into_iter().flat_map(Node::items);
+    let members = notation.items_of("unique-by");
     facts.array.unique_by = members.filter_map(Node::as_str).collect();
 }

@@ -24,7 +24,7 @@ impl<'a> SchemaReader<'a> {
                 literal: literal(value),
                 node: value,
                 name: None,
-                description: text(node, "title"),
+                description: node.get_str("title"),
             }]
         } else {
             if self.expect(value, keyword, value.is_array(), "an array of values").is_none() {
@@ -126,10 +126,6 @@ impl<'a> SchemaReader<'a> {
                 .help(help),
         );
     }
-}
-
-fn text<'a>(node: Node<'a>, name: &str) -> Option<&'a str> {
-    node.get(name).and_then(Node::as_str)
 }
 
 /// A value for use in a message.

@@ -290,8 +290,8 @@ impl<'a> SchemaReader<'a> {
         }
         // With a list of types or `int-or-string`, the keywords may be meant for another one.
         let sources = facts.sources.iter().filter(|source| {
-            let format = source.get("format").and_then(Node::as_str);
-            let types = source.get("type").into_iter().flat_map(Node::items);
+            let format = source.get_str("format");
+            let types = source.items_of("type");
             types.filter(|name| name.as_str() != Some("null")).count() < 2
                 && (self.is_literal || format != Some("int-or-string"))
         });

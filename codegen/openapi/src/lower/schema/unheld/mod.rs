@@ -141,8 +141,7 @@ impl<'a> Schemas<'a> {
     /// Records a property, if it has `writeOnly` or may have a direction without effect.
     pub(super) fn note_property(&mut self, node: Node<'a>, all: &All<'a>, facts: &Facts<'a>) {
         let inner = one_way::inner_schemas(facts);
-        let is_marked =
-            |schema: &Node<'a>| schema.get("writeOnly").and_then(Node::as_bool) == Some(true);
+        let is_marked = |schema: &Node<'a>| schema.is_true("writeOnly");
         // A keyword that is repeated outside a union, as its diagnostic advises, is no mistake.
         if facts.notes.write_only && !facts.is_secret() && !inner.iter().any(is_marked) {
             let is_own =

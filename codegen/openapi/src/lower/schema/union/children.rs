@@ -56,7 +56,7 @@ impl<'a> SchemaReader<'a> {
         let listed: Vec<Node<'a>> = listed.map(|(_, schema)| self.merged(*schema)).collect();
         let mut subtypes = Subtypes::default();
         for child in &listed {
-            for part in child.get("allOf").into_iter().flat_map(Node::items) {
+            for part in child.items_of("allOf") {
                 if let Some(base) = self.target_of_reference(part) {
                     subtypes.of.entry(base).or_default().push(*child);
                 }
@@ -83,7 +83,7 @@ impl<'a> SchemaReader<'a> {
         for file in resolver.workspace().documents().skip(1) {
             let schemas = listed_schemas(file.root()).into_iter().map(|(_, schema)| schema);
             for child in schemas.chain([file.root()]).filter(|child| !listed.contains(child)) {
-                let parts = child.get("allOf").into_iter().flat_map(Node::items);
+                let parts = child.items_of("allOf");
                 for base in parts.filter_map(parent) {
                     let is_beside = base.source() == child.source();
                     let children =

@@ -30,7 +30,7 @@ impl<'a> Schemas<'a> {
         if facts.base.is_some() || !facts.unions.is_empty() {
             return;
         }
-        let parts = schema.get("allOf").into_iter().flat_map(Node::items);
+        let parts = schema.items_of("allOf");
         for part in parts.filter(|part| part.get("$ref").is_none()) {
             self.reader.part_discriminators.extend(part.get("discriminator"));
             self.record_inline_parts(part, facts);
@@ -98,7 +98,7 @@ impl<'a> SchemaReader<'a> {
             return false;
         }
 
-        let property = discriminator.get("propertyName").and_then(Node::as_str).unwrap_or_default();
+        let property = discriminator.get_str("propertyName").unwrap_or_default();
         let message = format!(
             "discriminator `{property}` cannot be used: two schemas have the value `{value}`"
         );
@@ -125,7 +125,7 @@ impl<'a> SchemaReader<'a> {
     /// restricts the property itself.
     pub(super) fn report_single_variant(&mut self, union: &Union<'a>, only: &VariantFacts<'a>) {
         let Some(discriminator) = union.discriminator else { return };
-        let property = discriminator.get("propertyName").and_then(Node::as_str).unwrap_or_default();
+        let property = discriminator.get_str("propertyName").unwrap_or_default();
         if only.facts.unions.is_empty() && self.selector_values(&only.facts, property).is_none() {
             let help = "restrict the property with `enum`, or remove `mapping`";
             self.report_unused_mapping(discriminator, "the union has only one schema", help);

@@ -44,7 +44,7 @@ impl<'a> SchemaReader<'a> {
     /// limits of `base`, requires what `base` requires, and has a value that `base` allows.
     fn maps_only_children(&mut self, base: Node<'a>, facts: &Facts<'a>) -> bool {
         let Some(discriminator) = base.get("discriminator") else { return false };
-        let Some(tag) = discriminator.get("propertyName").and_then(Node::as_str) else {
+        let Some(tag) = discriminator.get_str("propertyName") else {
             return false;
         };
         let allowed = self.selector_values(facts, tag);

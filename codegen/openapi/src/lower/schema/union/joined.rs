@@ -8,7 +8,6 @@ use super::super::shapes::format;
 use super::super::shapes::shape::{Form, LoweredSchema};
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
-use counterpart_document::load::Node;
 use counterpart_model::{
     Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule,
 };
@@ -162,8 +161,7 @@ impl<'a> SchemaReader<'a> {
 /// scalars.
 fn listed_values<'a>(variant: &VariantFacts<'a>) -> Option<Vec<Value<'a>>> {
     let all = variant.facts.values.as_ref()?;
-    let of_only_value =
-        |name: &str| variant.node.get(name).and_then(Node::as_str).filter(|_| all.len() == 1);
+    let of_only_value = |name: &str| variant.node.get_str(name).filter(|_| all.len() == 1);
     let mut values = Vec::new();
     for value in all.iter().filter(|value| variant.facts.types.meets(TypeSet::of(&value.literal))) {
         match value.literal {

@@ -184,5 +184,5 @@ fn discriminators<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
 }
 
 fn property_name(discriminator: Node<'_>) -> Option<&str> {
-    discriminator.get("propertyName")?.as_str()
+    discriminator.get_str("propertyName")
 }

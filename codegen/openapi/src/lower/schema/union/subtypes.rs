@@ -25,7 +25,7 @@ impl<'a> Schemas<'a> {
     ) -> Option<Shape> {
         let base = facts.base?;
         let discriminator = base.get("discriminator")?;
-        let tag = discriminator.get("propertyName")?.as_str()?;
+        let tag = discriminator.get_str("propertyName")?;
         let subtypes = self.reader.subtypes_with_tags(node, discriminator);
         let schemas: Vec<Node<'a>> = subtypes.iter().map(|(subtype, _)| *subtype).collect();
         self.reader.report_unlisted_children(node, discriminator, &schemas);

@@ -26,10 +26,7 @@ impl<'a> SchemaReader<'a> {
         discriminator: Node<'a>,
         variants: &[VariantFacts<'a>],
     ) -> Option<Tags> {
-        let name = discriminator
-            .get("propertyName")
-            .and_then(Node::as_str)
-            .or_else(|| discriminator.as_str());
+        let name = discriminator.get_str("propertyName").or_else(|| discriminator.as_str());
         let Some(name) = name else {
             self.report_no_tag(discriminator, "`propertyName` is missing");
             return None;
@@ -78,7 +75,7 @@ impl<'a> SchemaReader<'a> {
         discriminator: Node<'a>,
     ) -> Vec<(&'a str, Node<'a>, Node<'a>)> {
         let mut mapping = Vec::new();
-        for member in discriminator.get("mapping").into_iter().flat_map(Node::members) {
+        for member in discriminator.members_of("mapping") {
             if let Some(target) =
                 self.resolver.resolve_mapping(member.value, self.report.diagnostics())
             {
@@ -274,12 +271,12 @@ impl<'a> SchemaReader<'a> {
             variant.node.source() == from.source()
                 && variant.pointed.is_some_and(|pointed| pointed.target == schema)
         });
-        let written = variant.and_then(|variant| variant.node.get("$ref")?.as_str());
+        let written = variant.and_then(|variant| variant.node.get_str("$ref"));
         written.map_or_else(|| reference_to(self.resolver.workspace(), from, schema), str::to_owned)
     }
 
     fn report_unusable(&mut self, discriminator: Node<'a>, why: &str, help: &str) {
-        let name = discriminator.get("propertyName").and_then(Node::as_str);
+        let name = discriminator.get_str("propertyName");
         let name = name.map_or_default(|name| format!(" `{name}`"));
         let message = format!("discriminator{name} cannot be used: {why}");
         self.report.push_once(

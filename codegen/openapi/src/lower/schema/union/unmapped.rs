@@ -48,7 +48,7 @@ impl<'a> SchemaReader<'a> {
         } else {
             discriminator.get("mapping").is_some_and(|mapping| !mapping.is_empty())
         };
-        let property = discriminator.get("propertyName").and_then(Node::as_str);
+        let property = discriminator.get_str("propertyName");
         let Some(property) = property.filter(|_| self.has_client && !is_mapped) else { return };
 
         let mut requirements = HashSet::new();

@@ -93,9 +93,7 @@ impl<'a> Schemas<'a> {
             let id = self.slot(pointed.target);
             return self.types.get(id).name.rust.clone();
         }
-        if let Some(title) =
-            variant.node.get("title").and_then(Node::as_str).filter(|title| is_short(title))
-        {
+        if let Some(title) = variant.node.get_str("title").filter(|title| is_short(title)) {
             return pascal(title);
         }
         if let Some(value) = self.reader.only_tag(variant) {

@@ -147,6 +147,12 @@ impl<'w> Resolver<'w> {
         Some(Resolved { node, through, kept: position.keeps_siblings(self.version) })
     }
 
+    /// Like [`Self::follow`], but drops the diagnostics. A resolver only reports a reference once,
+    /// so use a separate one if a later step should still report it.
+    pub fn follow_silently(&self, node: Node<'w>, position: Position) -> Option<Resolved<'w>> {
+        self.follow(node, position, &mut Diagnostics::default())
+    }
+
     /// Each `$ref` that was followed so far and has no target.
     pub fn broken_references(&self) -> Vec<(Node<'w>, Position)> {
         self.broken.borrow().clone()

@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Node, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 
@@ -77,8 +76,7 @@ impl<'a> Entries<'a> {
 
 /// Follows an entry for as long as it leads to whole files or to values with its own name.
 fn chain<'a>(resolver: &Resolver<'a>, entry: Node<'a>) -> Vec<Node<'a>> {
-    let Some(followed) = resolver.follow(entry, Position::Object, &mut Diagnostics::default())
-    else {
+    let Some(followed) = resolver.follow_silently(entry, Position::Object) else {
         return Vec::new();
     };
     let root = resolver.workspace().root().source();

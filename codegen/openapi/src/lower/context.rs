@@ -91,7 +91,7 @@ impl<'a> Lowering<'a> {
         if self.options.selection.is_empty() {
             return self.resolver.follow(node, position, &mut self.diagnostics);
         }
-        self.silent.follow(node, position, &mut Diagnostics::default())
+        self.silent.follow_silently(node, position)
     }
 
     /// Returns true if a path item is a broken reference that the selection does not need.

@@ -194,7 +194,7 @@ impl<'a> Reader<'a> {
     }
 
     fn target(&self, node: Node<'a>) -> Option<Node<'a>> {
-        let chain = self.resolver.follow(node, Position::Schema, &mut Diagnostics::default())?;
+        let chain = self.resolver.follow_silently(node, Position::Schema)?;
         chain.is_reference().then(|| chain.direct_target())
     }
 

@@ -89,7 +89,7 @@ fn actions<'w>(resolver: &Resolver<'w>, section: Node<'w>) -> Vec<String> {
 /// Returns a section with a reference to each entry, or with a copy where OpenAPI allows none.
 fn entries<'w>(resolver: &Resolver<'w>, section: Node<'w>) -> Option<Literal> {
     let workspace = resolver.workspace();
-    let target = resolver.follow(section, Position::Object, &mut Diagnostics::default())?.node;
+    let target = resolver.follow_silently(section, Position::Object)?.node;
     let name = section.key().unwrap_or_default();
     if ["info", "tags", "servers", "security", "externalDocs"].contains(&name) {
         return Some(literal(target));

@@ -191,7 +191,7 @@ fn fill(url: &str, variable: Node<'_>, value: &str) -> String {
 /// The end of a reference, after the objects on the way whose other properties count. Lowering has
 /// reported broken references.
 fn targets<'w>(resolver: &Resolver<'w>, node: Node<'w>, position: Position) -> Vec<Node<'w>> {
-    let found = resolver.follow(node, position, &mut Diagnostics::default());
+    let found = resolver.follow_silently(node, position);
     found.map_or_default(|found| found.siblings().chain([found.node]).collect())
 }
 

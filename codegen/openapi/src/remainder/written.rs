@@ -141,7 +141,7 @@ impl<'w> Copier<'_, 'w> {
 
     /// Returns an object followed by everything that it refers to in turn.
     fn chain(&self, node: Node<'w>) -> Vec<Node<'w>> {
-        match self.resolver.follow(node, Position::Schema, &mut Diagnostics::default()) {
+        match self.resolver.follow_silently(node, Position::Schema) {
             Some(resolved) => resolved.through.into_iter().chain([resolved.node]).collect(),
             None => vec![node],
         }

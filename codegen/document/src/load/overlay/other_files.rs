@@ -70,7 +70,7 @@ fn missed_places(action: Node<'_>, workspace: &Workspace) -> Vec<String> {
     let resolver = Resolver::new(workspace, Version::V3_0);
     let paths = root.get("paths");
     let behind = |node| {
-        let chain = resolver.follow(node, Position::Object, &mut Diagnostics::default())?;
+        let chain = resolver.follow_silently(node, Position::Object)?;
         let is_elsewhere = chain.direct_target().source() != root.source();
         (chain.is_reference() && (is_elsewhere || node.parent() == paths)).then_some(chain.node)
     };

@@ -15,7 +15,7 @@ use super::super::media_type::{Family, essence, family};
 use super::super::names::{Claim, Scope};
 use super::super::schema::{Hint, literal};
 use super::media::Medium;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::{Direction, Text, Type, UnionVariant};
@@ -303,7 +303,7 @@ fn is_never_text<'a>(lowering: &Lowering<'a>, schema: Node<'a>) -> bool {
     let mut seen = HashSet::new();
     let mut has_values = false;
     while let Some(next) = waiting.pop() {
-        let found = resolver.follow(next, Position::Schema, &mut Diagnostics::default());
+        let found = resolver.follow_silently(next, Position::Schema);
         let Some(node) = found.map(|found| found.node) else { return false };
         let listed = node.get("enum").filter(|values| values.len() == 1);
         let only = node.get("const").or_else(|| listed?.items().next());

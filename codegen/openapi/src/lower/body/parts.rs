@@ -3,7 +3,6 @@
 use super::super::context::Lowering;
 use super::super::overlay;
 use super::super::schema::literal;
-use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Node, Version};
 use counterpart_document::resolve::Position;
 use counterpart_model::Literal;
@@ -90,7 +89,7 @@ fn applicable_schemas<'a>(lowering: &Lowering<'a>, schema: Node<'a>) -> Vec<Node
     let mut seen = HashSet::new();
     let mut waiting = VecDeque::from([schema]);
     while let Some(next) = waiting.pop_front() {
-        let resolved = lowering.silent.follow(next, Position::Schema, &mut Diagnostics::default());
+        let resolved = lowering.silent.follow_silently(next, Position::Schema);
         let Some(resolved) = resolved else { continue };
         for node in resolved.siblings().chain([resolved.node]) {
             if seen.insert(node.identity()) {

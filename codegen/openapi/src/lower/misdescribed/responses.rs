@@ -4,7 +4,7 @@ use super::super::context::Lowering;
 use super::super::operation::Site;
 use super::super::{overlay, status};
 use super::{Subject, WrittenMedia};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::{Response, Status};
@@ -71,5 +71,5 @@ fn schema_target<'a>(lowering: &Lowering<'a>, medium: Node<'a>) -> Option<Node<'
 
 /// Follows references without reporting broken ones, which may be outside the selection.
 fn follow<'a>(lowering: &Lowering<'a>, node: Node<'a>, position: Position) -> Option<Node<'a>> {
-    Some(lowering.silent.follow(node, position, &mut Diagnostics::default())?.node)
+    Some(lowering.silent.follow_silently(node, position)?.node)
 }

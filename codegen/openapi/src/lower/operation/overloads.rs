@@ -3,7 +3,7 @@
 
 use super::super::context::Lowering;
 use super::site::Found;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 
@@ -42,7 +42,7 @@ fn keep_constant_query<'a>(resolver: &Resolver<'a>, found: &mut Found<'a>) {
     let holders = found.items.iter().copied().chain([found.operation]);
     let listed = holders.filter_map(|holder| holder.get("parameters")).flat_map(Node::items);
     let declared: Vec<&str> = listed
-        .filter_map(|node| resolver.follow(node, Position::Object, &mut Diagnostics::default()))
+        .filter_map(|node| resolver.follow_silently(node, Position::Object))
         .filter(|parameter| parameter.node.get_str("in") == Some("query"))
         .filter_map(|parameter| parameter.node.get_str("name"))
         .collect();

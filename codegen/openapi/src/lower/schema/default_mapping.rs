@@ -28,7 +28,7 @@ impl<'a> SchemaReader<'a> {
 /// Returns `None` unless the union lists the default variant, and an overlay reaches all variants.
 fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> Option<Vec<String>> {
     let workspace = resolver.workspace();
-    let follow = |node| resolver.follow(node, Position::Schema, &mut Diagnostics::default());
+    let follow = |node| resolver.follow_silently(node, Position::Schema);
     let mapped = |name| {
         let schema = resolver.resolve_mapping(name, &mut Diagnostics::default())?;
         Some(follow(schema)?.node)

@@ -6,7 +6,7 @@
 
 use std::collections::HashSet;
 
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, ErrorFor, codes};
+use counterpart_diagnostic::{Code, Diagnostic, ErrorFor, codes};
 use counterpart_document::load::Node;
 use counterpart_document::load::place::{Kind, Place};
 use counterpart_document::resolve::Position;
@@ -48,7 +48,7 @@ fn find(lowering: &Lowering<'_>) -> Vec<Diagnostic> {
         if is_data || node.is_empty() || !seen.insert(node) {
             continue;
         }
-        let target = lowering.silent.follow(node, Position::PathItem, &mut Diagnostics::default());
+        let target = lowering.silent.follow_silently(node, Position::PathItem);
         waiting.extend(target.iter().map(|target| (target.direct_target(), place)));
         waiting.extend(node.items().map(|item| (item, place.item())));
 
@@ -119,9 +119,7 @@ fn in_other_documents<'a>(lowering: &Lowering<'a>, selected: &[Site<'a>]) -> Vec
     let mut seen = HashSet::from([lowering.root]);
     for site in selected.iter().filter(|site| site.operation.get("security").is_none()) {
         let path = lowering.root.get("paths").and_then(|paths| paths.get(site.path));
-        let chain = path.and_then(|path| {
-            lowering.silent.follow(path, Position::PathItem, &mut Diagnostics::default())
-        });
+        let chain = path.and_then(|path| lowering.silent.follow_silently(path, Position::PathItem));
         let mut holders = chain.map_or_default(|chain| chain.through);
         holders.extend(site.path_item.iter().chain([&site.operation]));
 

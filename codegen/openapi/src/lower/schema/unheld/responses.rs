@@ -126,8 +126,7 @@ fn shown_by_examples(schemas: &Schemas<'_>) -> HashSet<Span> {
 fn examples<'a>(resolver: &Resolver<'a>, owner: Node<'a>) -> Vec<Literal> {
     let several = owner.get("examples").into_iter();
     let named = several.clone().flat_map(Node::members).filter_map(|entry| {
-        let example =
-            resolver.follow(entry.value, Position::Object, &mut Diagnostics::default())?;
+        let example = resolver.follow_silently(entry.value, Position::Object)?;
         example.node.get("value").or_else(|| example.node.get("dataValue"))
     });
     let parsed = |example: Node<'a>| {

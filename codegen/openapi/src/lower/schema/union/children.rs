@@ -3,7 +3,7 @@
 use super::super::SchemaReader;
 use crate::files::{mapping_advice, reference_to};
 use crate::lower::schema_file::listed_schemas;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes::lower as codes};
+use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use std::collections::{HashMap, HashSet};
@@ -76,7 +76,7 @@ impl<'a> SchemaReader<'a> {
         // Most of these schemas may be unused, so their broken references aren't reported.
         let resolver = Resolver::new(self.resolver.workspace(), self.version);
         let parent = |part: Node<'a>| {
-            let followed = resolver.follow(part, Position::Schema, &mut Diagnostics::default())?;
+            let followed = resolver.follow_silently(part, Position::Schema)?;
             followed.is_reference().then(|| self.merged(followed.direct_target()))
         };
 

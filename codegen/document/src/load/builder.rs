@@ -347,7 +347,7 @@ impl Builder {
 }
 
 /// Replaces the children of a node.
-fn relink(nodes: &mut [Raw], node: u32, children: &[u32]) {
+pub(super) fn relink(nodes: &mut [Raw], node: u32, children: &[u32]) {
     for (at, child) in children.iter().enumerate() {
         if let Some(raw) = nodes.get_mut(*child as usize) {
             raw.next = children.get(at + 1).copied().unwrap_or(NONE);

@@ -1,7 +1,7 @@
 //! Changes a document in memory. Its values keep their positions, and added ones are at the start
 //! of their parent.
 
-use crate::load::builder::LARGE;
+use crate::load::builder::{LARGE, relink};
 use crate::load::document::{Document, NONE, Name, NodeId, Raw, Tag, Text};
 use crate::load::node::{Kind, Node};
 use crate::load::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
@@ -185,15 +185,7 @@ impl Document {
 
     /// Sets the children of an array or object.
     fn link(&mut self, parent: u32, children: &[u32]) {
-        for (child, next) in children.iter().zip(children.iter().skip(1).chain([&NONE])) {
-            if let Some(raw) = self.nodes.get_mut(*child as usize) {
-                raw.next = *next;
-            }
-        }
-        if let Some(raw) = self.nodes.get_mut(parent as usize) {
-            raw.first = children.first().copied().unwrap_or(NONE);
-            raw.count = u32::try_from(children.len()).unwrap_or(NONE);
-        }
+        relink(&mut self.nodes, parent, children);
         self.sorted.remove(&parent);
         if children.len() >= LARGE && self.raw(parent).tag == Tag::Object {
             let mut sorted = children.to_vec();

@@ -47,8 +47,7 @@ impl Workspace {
             return Some(id.to_owned());
         }
 
-        let outwards = node.ancestors();
-        let below_root = outwards.filter(|outer| outer.parent().is_some()).take(4);
+        let below_root = node.ancestors().filter(|outer| outer.parent().is_some()).take(4);
         let keys: Vec<&str> = below_root.map(Node::key).collect::<Option<_>>()?;
         match keys.as_slice() {
             [] => Some(self.path(node.source())?.file_stem()?.to_string_lossy().into_owned()),

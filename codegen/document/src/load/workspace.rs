@@ -114,8 +114,7 @@ impl Workspace {
 
     /// Returns true if a value is part of a section that the files only have a reference to.
     pub fn is_in_followed_section(&self, node: Node<'_>) -> bool {
-        let mut outwards = node.ancestors();
-        outwards.any(|outer| self.followed_sections.contains(&outer.place()))
+        node.ancestors().any(|outer| self.followed_sections.contains(&outer.place()))
     }
 
     /// Like [`load_with_overlays`](Self::load_with_overlays), but leaves Swagger 2.0 as it is,

@@ -85,8 +85,7 @@ pub(super) fn report(
 }
 
 fn has_overlay_value(node: Node<'_>) -> bool {
-    let mut children = node.children();
-    node.is_from_overlay() || children.any(has_overlay_value)
+    node.is_from_overlay() || node.children().any(has_overlay_value)
 }
 
 /// Descriptions are always used, and extensions can have a meaning for other tools.

@@ -67,8 +67,8 @@ impl<'a> Entries<'a> {
         if self.by_target.is_empty() || node.source() == root {
             return None;
         }
-        let mut around = node.ancestors();
-        let (target, entry) = around.find_map(|outer| Some((outer, self.entry(outer)?)))?;
+        let (target, entry) =
+            node.ancestors().find_map(|outer| Some((outer, self.entry(outer)?)))?;
         let inner = node.pointer().split_off(target.pointer().len());
         (entry.source() == root).then(|| entry.pointer() + &inner)
     }

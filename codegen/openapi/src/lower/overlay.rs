@@ -145,8 +145,7 @@ pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
     }
 
     let node = before_copying(workspace, node)?;
-    let outwards = node.ancestors();
-    let steps: Vec<String> = outwards.filter_map(step).collect();
+    let steps: Vec<String> = node.ancestors().filter_map(step).collect();
     let steps: Vec<&str> = steps.iter().rev().map(String::as_str).collect();
     Some(format!("${}", in_swagger(&steps)?.concat()))
 }

@@ -163,12 +163,12 @@ fn adds_protection(target: &Query, update: Node<'_>) -> bool {
     let is_named = |wanted: &str| {
         selectors.iter().any(|selector| matches!(selector, Selector::Name(name) if name == wanted))
     };
-    let is_true = |key: &str| update.is_true(key);
+
     is_named("security") && !is_named("properties")
         || update.at("/security/0").is_some()
         || update.at("/x-counterpart/gate").is_some()
-        || is_true("readOnly")
-        || is_true("writeOnly")
+        || update.is_true("readOnly")
+        || update.is_true("writeOnly")
 }
 
 /// Returns true for a filter such as `@.responses && !@.security`, which selects operations by what

@@ -19,8 +19,7 @@ pub(in crate::load) fn report(overlay: Node<'_>, workspace: &Workspace, found: &
         return;
     }
 
-    let actions = overlay.items_of("actions");
-    for action in actions {
+    for action in overlay.items_of("actions") {
         let Some(target) = action.get("target") else { continue };
         let files = missed_places(action, workspace);
         let Some(file) = files.first() else { continue };
@@ -87,8 +86,7 @@ fn missed_places(action: Node<'_>, workspace: &Workspace) -> Vec<String> {
         // A filter can select a reference in the root for what's behind it.
         let node = if node.source() == root.source() { behind(node).unwrap_or(node) } else { node };
         if node.source() == root.source() {
-            let mut outwards = node.ancestors();
-            let item = outwards.find(|outer| path_items.contains(outer))?;
+            let item = node.ancestors().find(|outer| path_items.contains(outer))?;
             return (!updated.contains(&node)).then(|| format!("#{}", item.pointer()));
         }
         let path = workspace.path(node.source())?;

@@ -78,8 +78,10 @@ impl<'w> Plan<'w> {
     }
 
     fn parameters_in(&self, holder: Node<'w>, places: &[Place]) -> Vec<Node<'w>> {
-        let declared = holder.items_of("parameters");
-        declared.filter(|parameter| places.contains(&self.place(*parameter))).collect()
+        holder
+            .items_of("parameters")
+            .filter(|parameter| places.contains(&self.place(*parameter)))
+            .collect()
     }
 
     fn report_second_body(&mut self, parameter: Node<'w>) {

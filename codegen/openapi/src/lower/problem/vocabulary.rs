@@ -18,8 +18,7 @@ pub(in super::super) fn scan<'a>(
 ) -> BTreeSet<Identity> {
     let mut statuses: BTreeMap<Identity, BTreeSet<Status>> = BTreeMap::new();
     for site in sites {
-        let responses = site.operation.members_of("responses");
-        for member in responses {
+        for member in site.operation.members_of("responses") {
             let Some(status) =
                 status::parse(member.name).filter(|status| status::is_error(*status) == Some(true))
             else {

@@ -82,8 +82,7 @@ impl<'a> Schemas<'a> {
             self.assert_combined(node, &mut all);
         }
         self.inlining.depth -= 1;
-        let nullable = node.is_true("nullable");
-        if nullable && !all.is_empty() {
+        if node.is_true("nullable") && !all.is_empty() {
             return vec![Assertion::AnyOf(vec![vec![Assertion::Types(vec![JsonType::Null])], all])];
         }
         all

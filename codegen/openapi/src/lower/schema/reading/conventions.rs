@@ -112,8 +112,8 @@ impl<'a> SchemaReader<'a> {
         reference: Node<'a>,
         mut facts: Rc<Facts<'a>>,
     ) -> Rc<Facts<'a>> {
-        let is_set = |keyword| reference.is_true(keyword);
-        let (is_read_only, is_write_only) = (is_set("readOnly"), is_set("writeOnly"));
+        let is_read_only = reference.is_true("readOnly");
+        let is_write_only = reference.is_true("writeOnly");
         if !self.is_literal && (is_read_only || is_write_only) {
             let notes = &mut Rc::make_mut(&mut facts).notes;
             notes.read_only |= is_read_only;

@@ -297,9 +297,7 @@ fn read_notation<'a>(node: Node<'a>, facts: &mut Facts<'a>) {
     let Some(notation) = node.get(extension::COUNTERPART).filter(|found| found.is_object()) else {
         return;
     };
-    let flag = |name: &str| notation.is_true(name);
-    facts.text.trim = flag("trim");
-    facts.notes.secret = flag("secret");
-    let members = notation.items_of("unique-by");
-    facts.array.unique_by = members.filter_map(Node::as_str).collect();
+    facts.text.trim = notation.is_true("trim");
+    facts.notes.secret = notation.is_true("secret");
+    facts.array.unique_by = notation.items_of("unique-by").filter_map(Node::as_str).collect();
 }

@@ -3,7 +3,7 @@
 //! During lowering, aliases can still form a cycle, so no function here takes more steps than a
 //! chain without one has.
 
-use crate::{Definition, Member, Shape, Type, TypeId, Types};
+use crate::{Definition, Literal, Member, Shape, Type, TypeId, Types};
 
 impl Types {
     /// The type itself, and then each type inside of an alias, a newtype or [`Type::Nullable`].
@@ -40,6 +40,23 @@ impl Types {
         if let Type::Named(id) | Type::Boxed(id) = ty { Some(self.get(*id)) } else { None }
     }
 
+    /// The shape of the definition that a type refers to.
+    pub fn shape_of(&self, ty: &Type) -> Option<&Shape> {
+        self.definition_of(ty).map(|definition| &definition.shape)
+    }
+
+    /// The only value of a type, if it's a literal or an enum with one variant.
+    pub fn constant<'t>(&'t self, ty: &'t Type) -> Option<&'t Literal> {
+        let target = self.target(ty);
+        match (target, self.shape_of(target)) {
+            (Type::Literal(value), _) => Some(value),
+            (_, Some(Shape::Enum(set))) if let [only] = set.variants.as_slice() => {
+                Some(&only.value)
+            }
+            _ => None,
+        }
+    }
+
     /// The members of the object that a type refers to directly. Empty for any other type.
     pub fn members_of(&self, ty: &Type) -> &[Member] {
         self.definition_of(ty).map_or_default(Definition::members)
@@ -51,7 +68,7 @@ impl Types {
     }
 
     fn named_by(&self, ty: &Type) -> Option<&Type> {
-        match &self.definition_of(ty)?.shape {
+        match self.shape_of(ty)? {
             Shape::Alias(inner) | Shape::Newtype(inner) => Some(inner),
             _ => None,
         }

@@ -82,7 +82,7 @@ impl Part {
 }
 
 fn shape<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Shape> {
-    types.definition_of(types.behind(ty)).map(|definition| &definition.shape)
+    types.shape_of(types.behind(ty))
 }
 
 fn is_required_nullable(types: &Types, ty: &Type, presence: &Presence) -> bool {

@@ -101,9 +101,8 @@ impl<'t> Comparison<'t> {
     fn type_declares_more(&mut self, declaring: &'t Type, dropping: &'t Type) -> bool {
         let declaring = self.types.behind(declaring);
         let dropping = self.types.behind(dropping);
-        let ids =
-            |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
-        if declaring == dropping || ids(declaring).is_some_and(|id| ids(dropping) == Some(id)) {
+        let id = declaring.definition_id();
+        if declaring == dropping || id.is_some() && id == dropping.definition_id() {
             return false;
         }
         if self.depth >= DEEPEST {

@@ -193,14 +193,9 @@ impl Types {
 
     /// The types for responses lack `writeOnly` properties, so no path may lead through one.
     fn sent_members<'t>(&'t self, ty: &Type) -> impl Iterator<Item = &'t Member> + use<'t> {
-        let shape = if let Type::Named(id) | Type::Boxed(id) = ty {
-            Some(&self.get(*id).shape)
-        } else {
-            None
-        };
-        let members: &[Member] =
-            if let Some(Shape::Object(object)) = shape { &object.members } else { &[] };
-        members.iter().filter(|member| !matches!(member.one_way, Some(OneWay::WriteOnly { .. })))
+        self.members_of(ty)
+            .iter()
+            .filter(|member| !matches!(member.one_way, Some(OneWay::WriteOnly { .. })))
     }
 
     /// Resolves aliases, newtypes, unions and `null`. Each definition is visited once, since unions

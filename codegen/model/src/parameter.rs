@@ -86,16 +86,15 @@ impl Kind {
     /// [`Bare`](Self::Bare) or [`Text`](Self::Text).
     pub fn of_plain_text(types: &Types, ty: &Type) -> Self {
         let ty = types.behind(ty);
-        let values: Vec<&Literal> =
-            match (ty, types.definition_of(ty).map(|definition| &definition.shape)) {
-                (Type::Integer(_), _) => return Self::Whole,
-                (Type::Number(_) | Type::Boolean, _) => return Self::Bare,
-                (Type::Literal(value), _) => vec![value],
-                (_, Some(Shape::Enum(set))) => {
-                    set.variants.iter().map(|variant| &variant.value).collect()
-                }
-                _ => return Self::Text,
-            };
+        let values: Vec<&Literal> = match (ty, types.shape_of(ty)) {
+            (Type::Integer(_), _) => return Self::Whole,
+            (Type::Number(_) | Type::Boolean, _) => return Self::Bare,
+            (Type::Literal(value), _) => vec![value],
+            (_, Some(Shape::Enum(set))) => {
+                set.variants.iter().map(|variant| &variant.value).collect()
+            }
+            _ => return Self::Text,
+        };
         if values.iter().all(|value| matches!(value, Literal::Integer(_))) {
             Self::Whole
         } else if values.iter().all(|value| {

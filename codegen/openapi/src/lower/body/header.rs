@@ -7,9 +7,7 @@ use super::super::schema::Hint;
 use super::super::wire_name;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{
-    Direction, Enum, HeaderField, Name, ParameterStyle, Presence, Shape, Text, Type,
-};
+use counterpart_model::{Direction, HeaderField, Name, ParameterStyle, Presence, Text, Type};
 
 const HEADER: &[&str] = &[
     "description",
@@ -66,17 +64,8 @@ pub(in super::super) fn pinned(
     mut fields: Vec<HeaderField>,
 ) -> Vec<HeaderField> {
     for field in &mut fields {
-        let value = match lowering.schemas.target(&field.ty) {
-            Type::Named(id) => match &lowering.schemas.get(*id).shape {
-                Shape::Enum(Enum { variants }) if variants.len() == 1 => {
-                    variants.first().map(|only| only.value.clone())
-                }
-                _ => None,
-            },
-            _ => None,
-        };
-        if let Some(value) = value {
-            field.ty = Type::Literal(value);
+        if let Some(value) = lowering.schemas.constant(&field.ty) {
+            field.ty = Type::Literal(value.clone());
         }
     }
     fields

@@ -6,7 +6,7 @@
 use super::super::status::reason;
 use super::general::letters;
 use super::prepare::{
-    Fill, Members, constant, constants, detail_within, form, may_violate, object, takes_sentence,
+    Fill, Members, constants, detail_within, form, may_violate, object, takes_sentence,
 };
 use counterpart_model::{
     Array, Bound, FaultSource, Format, Literal, Map, Member, Number, Object, Presence, Text, Type,
@@ -70,7 +70,7 @@ pub(super) fn sentence_among<'t>(types: &Types, members: &[&'t Member]) -> Optio
     let find = |name: &&str| {
         let member: &'t Member = members.iter().find(|member| member.name.wire == **name)?;
         let is_text = matches!(types.target(&member.ty), Type::Text(_) | Type::Json);
-        (is_text && constant(types, &member.ty).is_none()).then_some(member.name.wire.as_str())
+        (is_text && types.constant(&member.ty).is_none()).then_some(member.name.wire.as_str())
     };
     SENTENCE.iter().find_map(find)
 }
@@ -189,7 +189,7 @@ pub(super) fn violation(
     let mut members = constants(object);
     for member in &object.members {
         let wire = member.name.wire.as_str();
-        let constant = constant(types, &member.ty);
+        let constant = types.constant(&member.ty);
         let value = match types.target(&member.ty) {
             _ if constant.is_some() => constant.cloned().map(FaultSource::Literal),
             ty if wire == detail => Some(detail_within(ty)),

@@ -291,7 +291,7 @@ impl<'s> Fill<'s> {
         let wire = member.name.wire.as_str();
         let types = self.source.types;
         let is_required = member.presence == Presence::Required;
-        let value = match (types.target(&member.ty), constant(types, &member.ty)) {
+        let value = match (types.target(&member.ty), types.constant(&member.ty)) {
             (ty, _) if self.source.violations.is_some_and(|violations| violations.into == wire) => {
                 let form = form(types, ty, &|_| None).filter(|form| self.wanted(form));
                 self.takes_violations |= form.is_some();
@@ -365,7 +365,7 @@ impl<'s> Fill<'s> {
             let is = |name: &str| wire.eq_ignore_ascii_case(name);
             let is_added = (is("X-Request-Id") || is("WWW-Authenticate") && status == 401)
                 && matches!(self.source.types.target(&field.ty), Type::Text(text) if text.is_plain());
-            match (constant(self.source.types, &field.ty), after_ms) {
+            match (self.source.types.constant(&field.ty), after_ms) {
                 (Some(Literal::String(value)), _) => headers.push((wire.clone(), value.clone())),
                 (Some(value), _) => headers.push((wire.clone(), value.to_json())),
                 (_, Some(after)) if is("Retry-After") => {
@@ -461,22 +461,5 @@ pub(super) fn constants(object: &Object) -> Members {
 }
 
 pub(super) fn object<'t>(types: &'t Types, ty: &Type) -> Option<&'t Object> {
-    match types.target(ty) {
-        Type::Named(id) | Type::Boxed(id) => types.get(*id).shape.object(),
-        _ => None,
-    }
-}
-
-/// The only value of a type.
-pub(super) fn constant<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Literal> {
-    match types.target(ty) {
-        Type::Literal(value) => Some(value),
-        Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
-            Shape::Enum(values) if values.variants.len() == 1 => {
-                values.variants.first().map(|only| &only.value)
-            }
-            _ => None,
-        },
-        _ => None,
-    }
+    types.shape_of(types.target(ty))?.object()
 }

@@ -102,7 +102,7 @@ pub(super) fn warning(
 /// The types of the values that a map has, or an object next to its named properties.
 fn map_values<'t>(types: &'t Types, ty: &'t Type) -> impl Iterator<Item = &'t Type> {
     types.values_at(ty, &[]).into_iter().flat_map(|value| {
-        match (value, types.definition_of(value).map(|definition| &definition.shape)) {
+        match (value, types.shape_of(value)) {
             (Type::Map(map), _) => vec![&map.values],
             (_, Some(Shape::Object(object))) => {
                 let mut values: Vec<&Type> =
@@ -122,7 +122,7 @@ fn map_values<'t>(types: &'t Types, ty: &'t Type) -> impl Iterator<Item = &'t Ty
 /// Returns true if the schema says that a value can be an object or an array.
 fn is_compound(types: &Types, ty: &Type) -> bool {
     types.values_at(ty, &[]).into_iter().any(|value| {
-        let shape = types.definition_of(value).map(|definition| &definition.shape);
+        let shape = types.shape_of(value);
         matches!(value, Type::Array(_) | Type::Map(_)) || matches!(shape, Some(Shape::Object(_)))
     })
 }

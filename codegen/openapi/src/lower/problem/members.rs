@@ -86,16 +86,16 @@ fn source(
     if wire == facts.discriminator {
         return Ok(MemberSource::Pinned(Literal::String(facts.code.to_owned())));
     }
-    let ty = behind(&field.ty, schemas);
-    if let Type::Literal(value) = &ty {
+    if let Some(value) = schemas.constant(&field.ty) {
         return pinned(wire, value, facts);
     }
+    let ty = schemas.target(&field.ty);
     let text = |value: &str| Ok(MemberSource::Pinned(Literal::String(value.to_owned())));
     match (wire, facts.title, facts.type_uri) {
-        ("status", ..) => status(field, &ty, facts, schemas),
-        ("title", Some(title), _) if is_text(&ty) => text(title),
-        ("type", _, Some(uri)) if is_text(&ty) => text(uri),
-        ("instance", ..) if facts.rfc9457 && is_text(&ty) => Ok(MemberSource::Instance),
+        ("status", ..) => status(field, ty, facts, schemas),
+        ("title", Some(title), _) if is_text(ty) => text(title),
+        ("type", _, Some(uri)) if is_text(ty) => text(uri),
+        ("instance", ..) if facts.rfc9457 && is_text(ty) => Ok(MemberSource::Instance),
         _ => Ok(MemberSource::Field(Box::new(field.clone()))),
     }
 }
@@ -129,18 +129,6 @@ fn status(
     }
 }
 
-/// Resolves aliases and newtypes. An enum with a single value becomes that value.
-fn behind(ty: &Type, schemas: &Schemas<'_>) -> Type {
-    let target = schemas.target(ty);
-    if let Type::Named(id) | Type::Boxed(id) = target
-        && let Shape::Enum(values) = &schemas.get(*id).shape
-        && let [only] = values.variants.as_slice()
-    {
-        return Type::Literal(only.value.clone());
-    }
-    target.clone()
-}
-
 fn is_text(ty: &Type) -> bool {
     matches!(ty, Type::Text(_))
 }
@@ -151,7 +139,7 @@ pub(super) fn detail(members: &[ProblemMember], schemas: &Schemas<'_>) -> Option
     let sentence = |name: &&str| {
         members.iter().any(|member| match &member.source {
             MemberSource::Field(field) => {
-                member.wire == **name && is_text(&behind(&field.ty, schemas))
+                member.wire == **name && is_text(schemas.target(&field.ty))
             }
             MemberSource::Pinned(_) | MemberSource::Instance => false,
         })

@@ -296,6 +296,10 @@ impl<'a> Schemas<'a> {
         self.types.behind(ty)
     }
 
+    pub(crate) fn constant<'t>(&'t self, ty: &'t Type) -> Option<&'t Literal> {
+        self.types.constant(ty)
+    }
+
     /// Returns all definitions.
     pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas<'a> {
         self.settle();

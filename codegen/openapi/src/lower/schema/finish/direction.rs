@@ -62,7 +62,7 @@ pub(super) fn keep_selecting_properties(types: &mut Types) {
         };
         let selects = |member: &Member| match tag {
             Some(tag) => member.name.wire == *tag,
-            None => is_constant(types, &member.ty),
+            None => types.constant(types.behind(&member.ty)).is_some(),
         };
         for id in variants(types, union) {
             let members = types.get(id).members().iter().enumerate();
@@ -93,11 +93,4 @@ fn variants(types: &Types, union: TypeId) -> BTreeSet<TypeId> {
         }
     }
     found
-}
-
-fn is_constant(types: &Types, ty: &Type) -> bool {
-    let ty = types.behind(ty);
-    let shape = types.definition_of(ty).map(|definition| &definition.shape);
-    matches!(ty, Type::Literal(_))
-        || matches!(shape, Some(Shape::Enum(set)) if set.variants.len() == 1)
 }

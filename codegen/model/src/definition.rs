@@ -141,6 +141,14 @@ impl Shape {
         }
     }
 
+    pub fn variants_mut(&mut self) -> &mut [UnionVariant] {
+        match self {
+            Self::Tagged(union) => &mut union.variants,
+            Self::Untagged(union) => &mut union.variants,
+            _ => &mut [],
+        }
+    }
+
     /// The types directly inside the shape.
     pub fn parts(&self) -> Vec<&Type> {
         match self {

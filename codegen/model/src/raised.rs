@@ -102,18 +102,12 @@ struct Walk<'t> {
 impl Walk<'_> {
     fn content(&mut self, content: &Content) -> bool {
         match content {
-            Content::Json(ty)
-            | Content::JsonLines(ty)
-            | Content::EventStream(ty)
-            | Content::Text(ty)
-            | Content::Form { ty, .. }
-            | Content::Xml { ty, .. } => self.ty(ty),
             Content::Multipart(parts) => parts.iter().any(|part| {
                 part.presence == Presence::Required
                     || part.file_length != FileLength::default()
                     || self.content(&part.content)
             }),
-            Content::Bytes | Content::Empty => false,
+            other => other.value_type().is_some_and(|ty| self.ty(ty)),
         }
     }
 

@@ -161,11 +161,8 @@ pub fn in_shape(shape: &mut Shape, visit: Visit<'_>) {
                 in_type(values, visit);
             }
         }
-        Shape::Tagged(union) => {
-            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit));
-        }
-        Shape::Untagged(union) => {
-            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit));
+        Shape::Tagged(_) | Shape::Untagged(_) => {
+            shape.variants_mut().iter_mut().for_each(|variant| in_type(&mut variant.ty, visit));
         }
         Shape::Newtype(inner) | Shape::Alias(inner) => in_type(inner, visit),
         Shape::Enum(_) => {}

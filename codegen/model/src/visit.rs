@@ -211,9 +211,8 @@ impl<'c> Walk<'c, '_> {
         match &definition.shape {
             Shape::Object(object) => self.object(object),
             Shape::Enum(_) => {}
-            Shape::Tagged(union) => union.variants.iter().for_each(|variant| self.ty(&variant.ty)),
-            Shape::Untagged(union) => {
-                union.variants.iter().for_each(|variant| self.ty(&variant.ty));
+            union @ (Shape::Tagged(_) | Shape::Untagged(_)) => {
+                union.variants().iter().for_each(|variant| self.ty(&variant.ty));
             }
             Shape::Newtype(ty) | Shape::Alias(ty) => self.ty(ty),
         }

@@ -214,11 +214,7 @@ impl RuleGroup {
 impl Rules {
     /// Whether a rule in CEL is enforced.
     pub fn use_cel(&self) -> bool {
-        self.messages.values().any(|message| {
-            let fields = message.fields.values();
-            let mut values = fields.flat_map(|field| [&field.value, &field.keys, &field.elements]);
-            !message.expressions.is_empty() || values.any(|value| !value.expressions.is_empty())
-        })
+        self.messages.values().any(|message| message.all_expressions().next().is_some())
     }
 }
 

@@ -230,8 +230,11 @@ fn of_shape(schemas: &Schemas<'_>, shape: &Shape, left: &mut Left) -> Result<Kin
         Shape::Enum(values) => {
             joined(values.variants.iter().map(|variant| of_literal(&variant.value).ok_or(PINNED)))
         }
-        Shape::Tagged(union) => of_variants(schemas, &union.variants, left),
-        Shape::Untagged(union) => of_variants(schemas, &union.variants, left),
+        Shape::Tagged(_) | Shape::Untagged(_) => {
+            let mut alternatives = Alternatives::default();
+            all(schemas, shape.variants(), left, &mut alternatives)?;
+            Ok(alternatives.kind())
+        }
         Shape::Newtype(inner) | Shape::Alias(inner) => of(schemas, inner, left),
     }
 }
@@ -249,18 +252,6 @@ fn of_object(schemas: &Schemas<'_>, object: &Object, left: &mut Left) -> Result<
         Additional::Closed | Additional::Ignored => None,
     };
     Ok(Kind::Object(named, others))
-}
-
-fn of_variants(
-    schemas: &Schemas<'_>,
-    variants: &[UnionVariant],
-    left: &mut Left,
-) -> Result<Kind, Why> {
-    let mut alternatives = Alternatives::default();
-    variants
-        .iter()
-        .try_for_each(|variant| gather(schemas, &variant.ty, left, &mut alternatives))?;
-    Ok(alternatives.kind())
 }
 
 /// Adds the variants of a type, each with as few accepted texts as possible.
@@ -288,8 +279,9 @@ fn gather(
                         .iter()
                         .try_for_each(|variant| into.add_literal(&variant.value));
                 }
-                Shape::Tagged(union) => return all(schemas, &union.variants, left, into),
-                Shape::Untagged(union) => return all(schemas, &union.variants, left, into),
+                union @ (Shape::Tagged(_) | Shape::Untagged(_)) => {
+                    return all(schemas, union.variants(), left, into);
+                }
                 Shape::Object(object) => return into.add(of_object(schemas, object, left)?),
             },
             other => return into.add(of_type(schemas, other, left)?),

@@ -135,11 +135,8 @@ pub(super) fn definitions(contract: &mut Contract, earlier: &Contract, pairs: &P
         match (&mut contract.types.get_mut(*id).shape, before) {
             (Shape::Object(object), Shape::Object(before)) => self::object(object, before),
             (Shape::Enum(values), Shape::Enum(before)) => self::values(values, before),
-            (Shape::Tagged(union), _) => {
-                self::union(&mut union.variants, &corresponding, before.variants());
-            }
-            (Shape::Untagged(union), _) => {
-                self::union(&mut union.variants, &corresponding, before.variants());
+            (shape @ (Shape::Tagged(_) | Shape::Untagged(_)), _) => {
+                union(shape.variants_mut(), &corresponding, before.variants());
             }
             _ => {}
         }

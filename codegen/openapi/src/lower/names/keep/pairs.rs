@@ -246,11 +246,8 @@ impl Walk<'_> {
                     self.ty(values, before);
                 }
             }
-            (Shape::Tagged(union), Shape::Tagged(before)) => {
-                self.variants(&union.variants, &before.variants);
-            }
-            (Shape::Untagged(union), Shape::Untagged(before)) => {
-                self.variants(&union.variants, &before.variants);
+            (Shape::Tagged(_), Shape::Tagged(_)) | (Shape::Untagged(_), Shape::Untagged(_)) => {
+                self.variants(shape.variants(), before.variants());
             }
             (
                 Shape::Newtype(ty) | Shape::Alias(ty),

@@ -25,11 +25,8 @@ pub(super) fn insert_boxes(shape: &mut Shape, is_boxed: &impl Fn(TypeId) -> bool
         Shape::Object(object) => {
             object.members.iter_mut().for_each(|member| insert(&mut member.ty, is_boxed));
         }
-        Shape::Tagged(union) => {
-            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed));
-        }
-        Shape::Untagged(union) => {
-            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed));
+        Shape::Tagged(_) | Shape::Untagged(_) => {
+            shape.variants_mut().iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed));
         }
         Shape::Newtype(ty) => insert(ty, is_boxed),
         Shape::Alias(_) | Shape::Enum(_) => {}

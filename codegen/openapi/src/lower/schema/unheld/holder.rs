@@ -94,19 +94,15 @@ impl<'t> Holders<'t> {
         match shape {
             Shape::Object(object) => {
                 self.structs.push((object, origin));
-                Vec::new()
+                return Vec::new();
             }
-            Shape::Tagged(union) => {
-                self.implied.push(&union.tag);
-                union.variants.iter().map(|variant| &variant.ty).collect()
-            }
-            Shape::Untagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
+            Shape::Tagged(union) => self.implied.push(&union.tag),
             Shape::Alias(ty) | Shape::Newtype(ty) => {
                 let inner = if let Type::Nullable(inner) = ty { &**inner } else { ty };
                 self.maps.extend(matches!(inner, Type::Map(_) | Type::Json).then_some(origin));
-                vec![ty]
             }
-            Shape::Enum(_) => Vec::new(),
+            Shape::Untagged(_) | Shape::Enum(_) => {}
         }
+        shape.parts()
     }
 }

@@ -1,6 +1,5 @@
 //! Lowers keywords for which there is no Rust type to assertions, which are checked at runtime.
 
-use super::assert_object::assert_dependent_required;
 use crate::lower::schema::Schemas;
 use crate::lower::schema::reading::facts::End;
 use crate::lower::schema::reading::facts::{Facts, Union};
@@ -293,9 +292,9 @@ impl<'a> Schemas<'a> {
                 let max = node.get("maxContains").and_then(Node::as_u64);
                 all.push(Assertion::Contains { items: self.assertions(value), min, max });
             }
-            Keyword::DependentRequired => assert_dependent_required(value, all),
-            Keyword::DependentSchemas => self.assert_dependent_schemas(value, all),
-            Keyword::Dependencies => self.assert_dependencies(value, all),
+            Keyword::DependentRequired | Keyword::DependentSchemas | Keyword::Dependencies => {
+                all.extend(value.members().map(|entry| self.assert_dependency(keyword, entry)));
+            }
             Keyword::UnevaluatedProperties => {
                 all.push(Assertion::UnevaluatedMembers(self.assertions(value)));
             }

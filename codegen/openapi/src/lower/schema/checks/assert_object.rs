@@ -2,7 +2,8 @@
 
 use crate::lower::schema::Schemas;
 use crate::lower::schema::reading::facts::{Facts, ObjectPart};
-use counterpart_document::load::Node;
+use crate::lower::schema::reading::keywords::Keyword;
+use counterpart_document::load::{Member, Node};
 use counterpart_model::Assertion;
 
 impl<'a> Schemas<'a> {
@@ -48,31 +49,17 @@ impl<'a> Schemas<'a> {
         any.then_some(Assertion::Members { named, patterns, additional })
     }
 
-    pub(crate) fn assert_dependent_schemas(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
-        for member in value.members() {
-            let assertions = self.assertions(member.value);
-            all.push(Assertion::Dependent(member.name.to_owned(), assertions));
+    /// The assertion for one entry of `dependentRequired`, `dependentSchemas` or `dependencies`.
+    /// The last is from older drafts, and combines the other two.
+    pub(crate) fn assert_dependency(&mut self, keyword: Keyword, entry: Member<'a>) -> Assertion {
+        let name = entry.name.to_owned();
+        let lists_names = keyword == Keyword::DependentRequired
+            || keyword == Keyword::Dependencies && entry.value.is_array();
+        if lists_names {
+            let others = entry.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
+            Assertion::DependentRequired(name, others)
+        } else {
+            Assertion::Dependent(name, self.assertions(entry.value))
         }
-    }
-
-    /// `dependencies` of older drafts, which combines `dependentRequired` and `dependentSchemas`.
-    pub(crate) fn assert_dependencies(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
-        for member in value.members() {
-            if member.value.is_array() {
-                let others =
-                    member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
-                all.push(Assertion::DependentRequired(member.name.to_owned(), others));
-            } else {
-                let assertions = self.assertions(member.value);
-                all.push(Assertion::Dependent(member.name.to_owned(), assertions));
-            }
-        }
-    }
-}
-
-pub(crate) fn assert_dependent_required(value: Node<'_>, all: &mut Vec<Assertion>) {
-    for member in value.members() {
-        let others = member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
-        all.push(Assertion::DependentRequired(member.name.to_owned(), others));
     }
 }

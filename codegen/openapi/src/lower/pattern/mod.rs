@@ -30,7 +30,7 @@ pub(super) use failure::Failure;
 use super::Options;
 use counterpart_core::formats::MAX_PATTERN_BYTES;
 use counterpart_model::{Assertion, Pattern};
-use guards::{Guard, Piece, Split};
+use guards::{Guard, Piece};
 use regex::{Regex, RegexBuilder};
 use std::collections::HashMap;
 
@@ -111,14 +111,10 @@ impl Patterns {
 }
 
 fn compile(ecma: &str, large: LargePatterns) -> Result<Compiled, Failure> {
+    let whole = || vec![(Guard::Match, Piece { ecma: ecma.to_owned(), shift: 0 })];
+    let pieces = guards::split(ecma).unwrap_or_else(whole);
+
     let mut compiled = Compiled::default();
-    let Some(Split { rest, guards }) = guards::split(ecma) else {
-        let (pattern, regex) = compile_one(ecma, large)?;
-        compiled.translated.matching.push(pattern);
-        compiled.matching.push(regex);
-        return Ok(compiled);
-    };
-    let pieces = guards.into_iter().chain([(Guard::Match, rest)]);
     for (guard, Piece { ecma, shift }) in pieces {
         let (pattern, regex) =
             compile_one(&ecma, large).map_err(|failure| failure.shifted(shift))?;

@@ -151,6 +151,15 @@ impl Diagnostic {
         Self { actions: actions.to_vec(), ..self.help(help) }
     }
 
+    /// Replaces the help with "did you mean", if one of the `candidates` is close to `written`.
+    #[must_use]
+    pub fn suggest<'c>(self, written: &str, candidates: impl IntoIterator<Item = &'c str>) -> Self {
+        match crate::nearest_name(written, candidates) {
+            Some(meant) => self.help(format!("did you mean `{meant}`?")),
+            None => self,
+        }
+    }
+
     /// Returns the help as it's printed, followed by its overlay actions.
     pub fn full_help(&self) -> Option<String> {
         let help = self.help.clone()?;

@@ -1,10 +1,10 @@
 //! Responses to requests that no operation handles.
 
+use super::super::problem::compact::undefined_code;
 use super::super::x_counterpart::{Answer, AnswerKind};
 use super::Prepared;
 use super::answers::Known;
 use super::prepare::{self, Source};
-use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{Outside, OutsideAnswer};
 
@@ -24,7 +24,8 @@ pub(in super::super) fn outside<'a>(
                     continue;
                 }
                 let Some(id) = (known.registered)(code) else {
-                    unknown(known, code, answer, diagnostics);
+                    let defined = known.problems.iter().map(|problem| problem.code.as_str());
+                    diagnostics.push(undefined_code(code, answer.node).suggest(code, defined));
                     continue;
                 };
                 let Some(problem) = known.problems.get(id.0 as usize) else { continue };
@@ -46,16 +47,4 @@ pub(in super::super) fn outside<'a>(
         answers.push(OutsideAnswer { outside: *outside, answer: prepared });
     }
     answers
-}
-
-fn unknown(known: &Known<'_>, code: &str, answer: &Answer<'_>, diagnostics: &mut Diagnostics) {
-    let mut diagnostic =
-        Diagnostic::error(codes::policy::UNKNOWN_CODE, format!("undefined problem code `{code}`"))
-            .at(answer.node.span(), "not in `problems.codes`");
-    if let Some(meant) =
-        nearest_name(code, known.problems.iter().map(|problem| problem.code.as_str()))
-    {
-        diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
-    }
-    diagnostics.push(diagnostic);
 }

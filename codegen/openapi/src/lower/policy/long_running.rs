@@ -3,7 +3,6 @@
 use super::super::context::Lowering;
 use super::super::schema::literal;
 use super::{parameter, pointer};
-use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Enum, LongRunning, Name, Operation, Place, Shape, Type};
@@ -47,15 +46,11 @@ pub(in super::super) fn finish<'a>(
     let named = lowering.x_member(draft.poll, "operation")?;
     let wire = lowering.x_string(named)?;
     let Some(poll) = operations.iter().position(|operation| operation.names.wire == wire) else {
-        let mut diagnostic =
+        lowering.diagnostics.push(
             Diagnostic::error(codes::policy::POLL, format!("unknown operation `{wire}`"))
-                .at(named.span(), "not found");
-        if let Some(meant) =
-            nearest_name(wire, operations.iter().map(|operation| operation.names.wire.as_str()))
-        {
-            diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
-        }
-        lowering.diagnostics.push(diagnostic);
+                .at(named.span(), "not found")
+                .suggest(wire, operations.iter().map(|operation| operation.names.wire.as_str())),
+        );
         return None;
     };
     let polled = operations.get(poll)?;

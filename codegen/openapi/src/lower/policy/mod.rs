@@ -133,14 +133,13 @@ fn parameter<'o, 'a>(
         .find(|parameter| parameter.name.wire == name && fits(parameter));
     if found.is_none() {
         let known = operation.parameters.iter().filter(|parameter| fits(parameter));
-        let known: Vec<&str> = known.map(|parameter| parameter.name.wire.as_str()).collect();
+
         let message = format!("`{}` has no suitable parameter `{name}`", operation.names.wire);
-        let mut diagnostic = Diagnostic::error(codes::policy::PARAMETER, message)
-            .at(node.span(), "unknown parameter");
-        if let Some(meant) = counterpart_diagnostic::nearest_name(name, known.iter().copied()) {
-            diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
-        }
-        lowering.diagnostics.push(diagnostic);
+        lowering.diagnostics.push(
+            Diagnostic::error(codes::policy::PARAMETER, message)
+                .at(node.span(), "unknown parameter")
+                .suggest(name, known.map(|parameter| parameter.name.wire.as_str())),
+        );
     }
     found
 }

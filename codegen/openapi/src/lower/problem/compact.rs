@@ -6,7 +6,6 @@ use super::super::operation::Site;
 use super::super::schema::Hint;
 use super::super::x_counterpart::{AnswerKind, CodeEntry, Notation, OperationNotation, Registry};
 use super::members::{Facts, detail, members};
-use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
@@ -258,18 +257,15 @@ pub(in super::super) fn find(
     // A listed code without a problem has an error of its own.
     let listed = registry.is_some_and(|registry| registry.listed().any(|known| known == code));
     if id.is_none() && !listed {
-        let known = registry.map(|registry| registry.listed().collect::<Vec<_>>());
-        let mut diagnostic = Diagnostic::error(
-            codes::policy::UNKNOWN_CODE,
-            format!("undefined problem code `{code}`"),
-        )
-        .at(at.span(), "not in `problems.codes`");
-        if let Some(meant) = known.and_then(|known| nearest_name(code, known)) {
-            diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
-        }
-        lowering.diagnostics.push(diagnostic);
+        let defined = registry.into_iter().flat_map(Registry::listed);
+        lowering.diagnostics.push(undefined_code(code, at).suggest(code, defined));
     }
     id
+}
+
+pub(in super::super) fn undefined_code(code: &str, at: Node<'_>) -> Diagnostic {
+    Diagnostic::error(codes::policy::UNKNOWN_CODE, format!("undefined problem code `{code}`"))
+        .at(at.span(), "not in `problems.codes`")
 }
 
 fn add<'a>(lowering: &mut Lowering<'a>, id: ProblemId, at: Node<'a>, errors: &mut Vec<ErrorCase>) {

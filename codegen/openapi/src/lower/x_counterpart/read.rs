@@ -2,7 +2,6 @@
 //! policy would not be enforced.
 
 use super::super::context::{Lowering, expectation};
-use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 
@@ -21,11 +20,8 @@ impl<'a> Lowering<'a> {
             let message = format!("unknown property `{}` in `x-counterpart`", member.name);
             let diagnostic = Diagnostic::error(codes::policy::UNKNOWN_MEMBER, message)
                 .at(member.name_span, "unknown");
-            let help = match nearest_name(member.name, known.iter().copied()) {
-                Some(meant) => format!("did you mean `{meant}`?"),
-                None => expected(known),
-            };
-            self.diagnostics.push(diagnostic.help(help));
+            let diagnostic = diagnostic.help(expected(known));
+            self.diagnostics.push(diagnostic.suggest(member.name, known.iter().copied()));
         }
         Some(node)
     }
@@ -80,14 +76,12 @@ impl<'a> Lowering<'a> {
         if known.contains(&word) {
             return true;
         }
-        let help = match nearest_name(word, known.iter().copied()) {
-            Some(meant) => format!("did you mean `{meant}`?"),
-            None => expected(known),
-        };
+
         self.diagnostics.push(
             Diagnostic::error(codes::policy::VALUE, format!("unknown value `{word}`"))
                 .at(at.place(), "unknown")
-                .help(help),
+                .help(expected(known))
+                .suggest(word, known.iter().copied()),
         );
         false
     }

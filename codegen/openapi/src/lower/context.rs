@@ -2,7 +2,6 @@
 
 use super::Options;
 use super::operation::Site;
-use super::pattern::Patterns;
 use super::problem::Problems;
 use super::schema::Schemas;
 use super::security::Schemes;
@@ -53,14 +52,12 @@ pub(super) struct Lowering<'a> {
 }
 
 impl<'a> Lowering<'a> {
-    pub(super) fn new(resolver: &'a Resolver<'a>, patterns: Patterns, options: Options) -> Self {
-        let root = resolver.workspace().root();
-        let version = resolver.version();
+    pub(super) fn new(resolver: &'a Resolver<'a>, options: Options) -> Self {
         Self {
             resolver,
-            silent: Resolver::new(resolver.workspace(), version),
-            root,
-            schemas: Schemas::with_patterns(resolver, root, version, patterns, &options),
+            silent: Resolver::new(resolver.workspace(), resolver.version()),
+            root: resolver.workspace().root(),
+            schemas: Schemas::with_options(resolver, &options),
             diagnostics: Diagnostics::default(),
             skipped: Skipped::default(),
             notation: Notation::default(),

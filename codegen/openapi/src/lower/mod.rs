@@ -105,7 +105,6 @@ pub use former_rules::FormerRules;
 use operation::{Draft, Site};
 pub use options::{Interpretation, Options, Purpose};
 use paging::PageReport;
-use pattern::Patterns;
 pub use selection::Selection;
 use service::Untagged;
 use std::collections::{HashMap, HashSet};
@@ -143,7 +142,7 @@ pub fn lower<'w>(
     options: &Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     let _whole_words = names::WholeWords::keep(&options.naming.words);
-    lower_document(Lowering::new(resolver, Patterns::new(options), options.clone()))
+    lower_document(Lowering::new(resolver, options.clone()))
 }
 
 fn lower_document<'w>(mut lowering: Lowering<'w>) -> (Option<Lowered<'w>>, Diagnostics) {

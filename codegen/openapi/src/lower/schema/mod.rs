@@ -83,11 +83,10 @@ pub(crate) use shapes::members::name_fields;
 
 use crate::files::Family;
 use crate::lower::Options;
-use crate::lower::pattern::Patterns;
 use budget::{Budget, MOST};
 use checks::assert::Inlining;
 use counterpart_diagnostic::Diagnostics;
-use counterpart_document::load::{Identity, Node, Version};
+use counterpart_document::load::{Identity, Node};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
     Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId,
@@ -130,15 +129,9 @@ pub(crate) struct Schemas<'a> {
 impl<'a> Schemas<'a> {
     /// Lowers all schemas in `components`. With a selection of operations, each one is lowered when
     /// it is first used.
-    pub(crate) fn with_patterns(
-        resolver: &'a Resolver<'a>,
-        root: Node<'a>,
-        version: Version,
-        patterns: Patterns,
-        options: &Options,
-    ) -> Self {
-        let reader =
-            SchemaReader { patterns, ..SchemaReader::new(resolver, root, version, options) };
+    pub(crate) fn with_options(resolver: &'a Resolver<'a>, options: &Options) -> Self {
+        let root = resolver.workspace().root();
+        let reader = SchemaReader::new(resolver, root, resolver.version(), options);
         let mut schemas = Self::with_reader(reader, MOST);
         schemas.cycles = Cycles::new(options);
         if !options.selection.is_empty() {
@@ -152,7 +145,8 @@ impl<'a> Schemas<'a> {
     }
 
     #[cfg(test)]
-    fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version) -> Self {
+    fn new(resolver: &'a Resolver<'a>) -> Self {
+        let (root, version) = (resolver.workspace().root(), resolver.version());
         Self::with_most(SchemaReader::new(resolver, root, version, &Options::default()), MOST)
     }
 

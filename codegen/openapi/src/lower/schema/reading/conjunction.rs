@@ -27,11 +27,7 @@ impl<'a> Facts<'a> {
                 self.unions.push(*union);
             }
         }
-        for asserted in &other.asserted {
-            if !self.asserted.contains(asserted) {
-                self.asserted.push(*asserted);
-            }
-        }
+        extend_new(&mut self.asserted, &other.asserted);
         extend_new(&mut self.unevaluated, &other.unevaluated);
         self.notes.default = self.notes.default.or(other.notes.default);
         self.notes.read_only |= other.notes.read_only;
@@ -88,10 +84,6 @@ fn extend_new<T: PartialEq + Clone>(into: &mut Vec<T>, from: &[T]) {
     }
 }
 
-fn higher(left: Option<u64>, right: Option<u64>) -> Option<u64> {
-    left.max(right)
-}
-
 fn lower(left: Option<u64>, right: Option<u64>) -> Option<u64> {
     match (left, right) {
         (Some(left), Some(right)) => Some(left.min(right)),
@@ -144,11 +136,8 @@ impl<'a> Limits<'a> {
 }
 
 impl TextFacts<'_> {
-    fn absorb(&mut self, other: &Self)
-    where
-        Self: Sized,
-    {
-        self.min = higher(self.min, other.min);
+    fn absorb(&mut self, other: &Self) {
+        self.min = self.min.max(other.min);
         self.max = lower(self.max, other.max);
         extend_new(&mut self.patterns, &other.patterns);
         self.base64 |= other.base64;
@@ -159,7 +148,7 @@ impl TextFacts<'_> {
 impl ArrayFacts<'_> {
     fn absorb(&mut self, other: &Self) {
         extend_new(&mut self.parts, &other.parts);
-        self.min = higher(self.min, other.min);
+        self.min = self.min.max(other.min);
         self.max = lower(self.max, other.max);
         self.unique |= other.unique;
         extend_new(&mut self.unique_by, &other.unique_by);
@@ -171,7 +160,7 @@ impl ObjectFacts<'_> {
         extend_new(&mut self.parts, &other.parts);
         let known: HashSet<Node<'_>> = self.required.iter().copied().collect();
         self.required.extend(other.required.iter().filter(|node| !known.contains(node)));
-        self.min = higher(self.min, other.min);
+        self.min = self.min.max(other.min);
         self.max = lower(self.max, other.max);
         extend_new(&mut self.names, &other.names);
     }

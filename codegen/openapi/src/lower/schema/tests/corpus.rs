@@ -29,7 +29,7 @@ fn lower(file: &Path) {
     let Some(version) = Version::of(workspace.root(), &mut Diagnostics::default()) else { return };
     let begin = Instant::now();
     let resolver = Resolver::new(&workspace, version);
-    let mut schemas = Schemas::new(&resolver, workspace.root(), version);
+    let mut schemas = Schemas::new(&resolver);
     let mut seen = HashSet::new();
     places(&resolver, workspace.root(), &mut schemas, "Root", &mut seen, 0);
     let mut found = Diagnostics::default();

@@ -1,10 +1,7 @@
 //! Short constructors for the pieces of an OpenAPI 3.0 document.
 
 use counterpart_model::{Docs, Literal};
-use openapiv3::{
-    AnySchema, ReferenceOr, Schema, SchemaData, SchemaKind, StringFormat, Type,
-    VariantOrUnknownOrEmpty,
-};
+use openapiv3::{AnySchema, ReferenceOr, Schema, SchemaData, SchemaKind, Type};
 
 pub(super) fn item(kind: SchemaKind) -> ReferenceOr<Schema> {
     ReferenceOr::Item(Schema { schema_data: SchemaData::default(), schema_kind: kind })
@@ -79,11 +76,6 @@ pub(super) fn boxed(schema: ReferenceOr<Schema>) -> ReferenceOr<Box<Schema>> {
         ReferenceOr::Item(schema) => ReferenceOr::Item(Box::new(schema)),
         ReferenceOr::Reference { reference } => ReferenceOr::Reference { reference },
     }
-}
-
-/// A format for which `openapiv3` has no variant.
-pub(super) fn other_format(word: &str) -> VariantOrUnknownOrEmpty<StringFormat> {
-    VariantOrUnknownOrEmpty::Unknown(word.to_owned())
 }
 
 pub(super) fn prose(docs: &Docs) -> Option<String> {

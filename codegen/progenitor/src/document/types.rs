@@ -171,27 +171,12 @@ fn array_of(
 }
 
 fn format(text: &Text) -> VariantOrUnknownOrEmpty<StringFormat> {
-    use VariantOrUnknownOrEmpty::{Empty, Item};
+    use VariantOrUnknownOrEmpty::{Empty, Item, Unknown};
     match text.format {
-        Some(Format::Uuid) => make::other_format("uuid"),
         Some(Format::DateTime) => Item(StringFormat::DateTime),
         Some(Format::Date) => Item(StringFormat::Date),
-        Some(Format::Time) => make::other_format("time"),
-        Some(Format::Duration) => make::other_format("duration"),
-        Some(Format::Uri) => make::other_format("uri"),
-        Some(Format::Ipv4) => make::other_format("ipv4"),
-        Some(Format::Ipv6) => make::other_format("ipv6"),
         Some(Format::Base64) => Item(StringFormat::Byte),
-        Some(Format::Email) => make::other_format("email"),
-        Some(Format::IdnEmail) => make::other_format("idn-email"),
-        Some(Format::Hostname) => make::other_format("hostname"),
-        Some(Format::UriReference) => make::other_format("uri-reference"),
-        Some(Format::Iri) => make::other_format("iri"),
-        Some(Format::IriReference) => make::other_format("iri-reference"),
-        Some(Format::UriTemplate) => make::other_format("uri-template"),
-        Some(Format::JsonPointer) => make::other_format("json-pointer"),
-        Some(Format::RelativeJsonPointer) => make::other_format("relative-json-pointer"),
-        Some(Format::Regex) => make::other_format("regex"),
+        Some(other) => Unknown(other.name().to_owned()),
         None if text.secret => Item(StringFormat::Password),
         None => Empty,
     }

@@ -64,8 +64,8 @@ impl<'a> Schemas<'a> {
         match kind {
             _ if operation.method == Method::Head => ErrorBody::Empty,
             ErrorKind::Coded(id) => {
-                let index = usize::try_from(id.0).unwrap_or(usize::MAX);
-                self.contract.problems.get(index).map_or(ErrorBody::Empty, ErrorBody::Problem)
+                let problem = self.contract.problems.get(id.0 as usize);
+                problem.map_or(ErrorBody::Empty, ErrorBody::Problem)
             }
             ErrorKind::Codeless { media, .. } => {
                 let json = |media: &'a Media| match &media.content {
@@ -93,8 +93,7 @@ impl<'a> Schemas<'a> {
     fn media_types(&self, kind: &'a ErrorKind) -> Vec<&'a str> {
         let all: Vec<&str> = match kind {
             ErrorKind::Coded(id) => {
-                let problem =
-                    usize::try_from(id.0).ok().and_then(|index| self.contract.problems.get(index));
+                let problem = self.contract.problems.get(id.0 as usize);
                 problem.map(|problem| problem.media_type.as_str()).into_iter().collect()
             }
             ErrorKind::Codeless { media, .. } => {

@@ -1,24 +1,26 @@
 //! Numbers as schemas.
 
 use counterpart_model::{Integer, IntegerRepr, Literal, Number};
-use openapiv3::{
-    IntegerFormat, IntegerType, NumberFormat, NumberType, ReferenceOr, Schema, Type,
-    VariantOrUnknownOrEmpty,
-};
+use openapiv3::VariantOrUnknownOrEmpty::{Item, Unknown};
+use openapiv3::{IntegerFormat, IntegerType, NumberFormat, NumberType, ReferenceOr, Schema, Type};
 
 use super::make;
 
 /// An integer with the narrowest format that covers its range. Limits that the format already
 /// implies are omitted.
 pub(super) fn integer(limits: &Integer) -> IntegerType {
-    let (format, least, most) = match limits.repr {
-        IntegerRepr::I32 => signed32(),
-        IntegerRepr::U32 if limits.maximum <= i128::from(i32::MAX) => signed32(),
-        IntegerRepr::U32 => (other("uint32"), 0, i128::from(u32::MAX)),
-        IntegerRepr::I64 => signed64(),
-        IntegerRepr::U64 if limits.maximum <= i128::from(i64::MAX) => signed64(),
-        IntegerRepr::U64 => (other("uint64"), 0, i128::from(u64::MAX)),
+    let repr = match limits.repr {
+        IntegerRepr::U32 if limits.maximum <= i128::from(i32::MAX) => IntegerRepr::I32,
+        IntegerRepr::U64 if limits.maximum <= i128::from(i64::MAX) => IntegerRepr::I64,
+        repr => repr,
     };
+    let format = match repr {
+        IntegerRepr::I32 => Item(IntegerFormat::Int32),
+        IntegerRepr::I64 => Item(IntegerFormat::Int64),
+        IntegerRepr::U32 => Unknown("uint32".to_owned()),
+        IntegerRepr::U64 => Unknown("uint64".to_owned()),
+    };
+    let (least, most) = repr.range();
     IntegerType {
         format,
         multiple_of: limits.multiple_of.and_then(|factor| i64::try_from(factor).ok()),
@@ -32,32 +34,10 @@ pub(super) fn integer(limits: &Integer) -> IntegerType {
     }
 }
 
-type Range = (VariantOrUnknownOrEmpty<IntegerFormat>, i128, i128);
-
-fn signed32() -> Range {
-    (
-        VariantOrUnknownOrEmpty::Item(IntegerFormat::Int32),
-        i128::from(i32::MIN),
-        i128::from(i32::MAX),
-    )
-}
-
-fn signed64() -> Range {
-    (
-        VariantOrUnknownOrEmpty::Item(IntegerFormat::Int64),
-        i128::from(i64::MIN),
-        i128::from(i64::MAX),
-    )
-}
-
-fn other(word: &str) -> VariantOrUnknownOrEmpty<IntegerFormat> {
-    VariantOrUnknownOrEmpty::Unknown(word.to_owned())
-}
-
 pub(super) fn number(limits: &Number) -> NumberType {
     let format = if limits.single { NumberFormat::Float } else { NumberFormat::Double };
     NumberType {
-        format: VariantOrUnknownOrEmpty::Item(format),
+        format: Item(format),
         multiple_of: limits
             .multiple_of
             .as_deref()
@@ -76,7 +56,7 @@ pub(super) fn whole(values: &[Literal]) -> Option<ReferenceOr<Schema>> {
     if values.iter().all(|value| matches!(value, Literal::Integer(_))) {
         let all: Option<Vec<_>> =
             values.iter().map(|value| make::value(value).as_i64().map(Some)).collect();
-        let (format, _, _) = signed64();
+        let format = Item(IntegerFormat::Int64);
         let ty = IntegerType { format, enumeration: all?, ..IntegerType::default() };
         return Some(make::typed(Type::Integer(ty)));
     }

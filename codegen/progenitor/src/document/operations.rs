@@ -216,8 +216,7 @@ impl<'a> Schemas<'a> {
     }
 
     fn tags(&self, operation: &Operation) -> Vec<String> {
-        let index = usize::try_from(operation.service.0).unwrap_or(usize::MAX);
-        let service = self.contract.services.get(index);
+        let service = self.contract.services.get(operation.service.0 as usize);
         let tag = service.filter(|service| service.wire != self.contract.name.wire);
         tag.map(|service| service.wire.clone()).into_iter().collect()
     }
@@ -225,7 +224,7 @@ impl<'a> Schemas<'a> {
     fn security(&self, operation: &Operation) -> Vec<openapiv3::SecurityRequirement> {
         let alternatives = operation.security.alternatives.iter().map(|alternative| {
             let schemes = alternative.schemes.iter().filter_map(|(id, scopes)| {
-                let scheme = self.contract.schemes.get(usize::try_from(id.0).ok()?)?;
+                let scheme = self.contract.schemes.get(id.0 as usize)?;
                 Some((scheme.name.wire.clone(), scopes.clone()))
             });
             schemes.collect()

@@ -133,8 +133,7 @@ impl<'a> Schemas<'a> {
 
     /// The key of a named type under `components`.
     pub(super) fn key(&self, id: TypeId) -> String {
-        let index = usize::try_from(id.0).unwrap_or(usize::MAX);
-        self.keys.get(index).cloned().unwrap_or_default()
+        self.keys.get(id.0 as usize).cloned().unwrap_or_default()
     }
 
     /// Reports something that the document lacks.
@@ -173,22 +172,13 @@ impl<'a> Schemas<'a> {
     }
 
     /// Follows aliases to the type behind them.
-    pub(super) fn resolved<'t>(&self, ty: &'t Type) -> Resolved<'t>
-    where
-        'a: 't,
-    {
-        let mut ty = ty;
-        // A circle of names alone is no type; nothing nests deeper than there are definitions.
-        for _ in 0..=self.contract.types.len() {
-            match ty {
-                Type::Named(id) | Type::Boxed(id) => match &self.contract.types.get(*id).shape {
-                    Shape::Alias(inner) | Shape::Newtype(inner) => ty = inner,
-                    shape => return Resolved::Shape(shape),
-                },
-                other => return Resolved::Type(other),
-            }
+    pub(super) fn resolved(&self, ty: &'a Type) -> Resolved<'a> {
+        let types = &self.contract.types;
+        let ty = types.target(ty);
+        match types.definition_of(ty) {
+            Some(definition) => Resolved::Shape(&definition.shape),
+            None => Resolved::Type(ty),
         }
-        Resolved::Type(&Type::Json)
     }
 }
 

@@ -86,9 +86,11 @@ impl<'a> Schemas<'a> {
                     "progenitor does not treat the `{}` response of `{}` as a success",
                     response.rust, operation.names.wire
                 );
-                let diagnostic = Diagnostic::unsupported(codes::progenitor::STATUS, message);
-                self.diagnostics.push(
-                    diagnostic.at(response.origin.span, "returned as `Error::UnexpectedResponse`"),
+                self.unsupported(
+                    codes::progenitor::STATUS,
+                    message,
+                    &response.origin,
+                    "returned as `Error::UnexpectedResponse`",
                 );
                 None
             }
@@ -104,8 +106,12 @@ impl<'a> Schemas<'a> {
                 names.join("`, `"),
                 operation.names.wire
             );
-            let diagnostic = Diagnostic::unsupported(codes::progenitor::HEADERS, message);
-            self.diagnostics.push(diagnostic.at(response.origin.span, "declared here"));
+            self.unsupported(
+                codes::progenitor::HEADERS,
+                message,
+                &response.origin,
+                "declared here",
+            );
         }
     }
 
@@ -118,13 +124,13 @@ impl<'a> Schemas<'a> {
         let Some(media) = media else { return Some(Body::Empty) };
         let name = &operation.names.wire;
         let written = media.media_type.as_str();
-        let mut say = |diagnostic: Diagnostic, label: &str| {
-            self.diagnostics.push(diagnostic.at(response.origin.span, label));
-        };
+        let origin = &response.origin;
         if response.media.len() > 1 {
             let message = format!("progenitor's client only accepts `{written}` from `{name}`");
-            say(
-                Diagnostic::unsupported(codes::progenitor::MEDIA_IGNORED, message),
+            self.unsupported(
+                codes::progenitor::MEDIA_IGNORED,
+                message,
+                origin,
                 "other media types are ignored",
             );
         }
@@ -132,16 +138,11 @@ impl<'a> Schemas<'a> {
             Sent::Json(ty) if is_json(media) => Body::Json(ty),
             Sent::Empty => Body::Empty,
             Sent::EventStream(_) | Sent::JsonLines(_) => {
-                say(
-                    Diagnostic::skipped(
-                        codes::progenitor::STREAM,
-                        format!(
-                            "`{name}` responds with a stream (`{written}`), which progenitor does \
-                             not support"
-                        ),
-                    ),
-                    "a stream",
+                let message = format!(
+                    "`{name}` responds with a stream (`{written}`), which progenitor does not \
+                     support"
                 );
+                self.skipped(codes::progenitor::STREAM, message, origin, "a stream");
                 return None;
             }
             // Without a schema, progenitor breaks at what it takes for JSON.
@@ -155,8 +156,10 @@ impl<'a> Schemas<'a> {
             | Sent::Xml { .. }
             | Sent::Multipart(_) => {
                 let message = format!("`{name}` returns `{written}` as undecoded bytes");
-                say(
-                    Diagnostic::unsupported(codes::progenitor::BYTES, message),
+                self.unsupported(
+                    codes::progenitor::BYTES,
+                    message,
+                    origin,
                     "not `application/json`",
                 );
                 Body::Bytes(written)
@@ -169,13 +172,11 @@ impl<'a> Schemas<'a> {
         &mut self,
         operation: &Operation,
         place: &Place<'_>,
-        reason: UnsupportedType,
+        UnsupportedType(why): UnsupportedType,
     ) -> Option<T> {
         let message =
             format!("progenitor cannot express a type that `{}` uses", operation.names.wire);
-        let diagnostic =
-            Diagnostic::skipped(codes::progenitor::TYPE, message).at(place.origin.span, reason.0);
-        self.diagnostics.push(diagnostic);
+        self.skipped(codes::progenitor::TYPE, message, place.origin, &why);
         None
     }
 }

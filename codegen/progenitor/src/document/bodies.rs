@@ -3,7 +3,7 @@
 use std::iter;
 
 use counterpart_core::media_type::lowercase_essence;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::codes;
 use counterpart_model::{
     Additional, Content, Media, Object, Operation, ParameterStyle, RequestBody, Type,
 };
@@ -67,7 +67,7 @@ impl<'a> Schemas<'a> {
             .any(|media| matches!(media.content, Content::EventStream(_) | Content::JsonLines(_)));
         let code =
             if streams { codes::progenitor::STREAM } else { codes::progenitor::REQUEST_MEDIA };
-        self.diagnostics.push(Diagnostic::skipped(code, message).at(body.origin.span, why));
+        self.skipped(code, message, &body.origin, why);
     }
 
     fn body_losses(&mut self, operation: &Operation, body: &RequestBody, taken: &Media) {
@@ -75,14 +75,22 @@ impl<'a> Schemas<'a> {
         if body.media.len() > 1 {
             let message =
                 format!("progenitor's client only sends `{}` to `{name}`", taken.media_type);
-            let ignored = Diagnostic::unsupported(codes::progenitor::MEDIA_IGNORED, message);
-            self.diagnostics.push(ignored.at(body.origin.span, "other media types are ignored"));
+            self.unsupported(
+                codes::progenitor::MEDIA_IGNORED,
+                message,
+                &body.origin,
+                "other media types are ignored",
+            );
         }
         if !body.required {
             let message =
                 format!("progenitor's client requires the optional request body of `{name}`");
-            let demanded = Diagnostic::unsupported(codes::progenitor::BODY_OPTIONAL, message);
-            self.diagnostics.push(demanded.at(body.origin.span, "optional here"));
+            self.unsupported(
+                codes::progenitor::BODY_OPTIONAL,
+                message,
+                &body.origin,
+                "optional here",
+            );
         }
     }
 
@@ -114,7 +122,7 @@ impl<'a> Schemas<'a> {
                             self.unsupported(
                                 codes::progenitor::NOT_CHECKED,
                                 message,
-                                place,
+                                place.origin,
                                 "this string",
                             );
                         }

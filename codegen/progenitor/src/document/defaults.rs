@@ -19,7 +19,7 @@ impl<'a> Schemas<'a> {
             return Some(make::value(value));
         }
         let message = format!("default `{}` is not used by progenitor's types", value.to_json());
-        self.unsupported(codes::progenitor::DEFAULT, message, place, "this default");
+        self.unsupported(codes::progenitor::DEFAULT, message, place.origin, "this default");
         None
     }
 

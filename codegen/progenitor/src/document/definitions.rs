@@ -81,7 +81,12 @@ impl<'a> Schemas<'a> {
     ) -> Result<Option<AdditionalProperties>, UnsupportedType> {
         if !object.patterns.is_empty() {
             let message = "`patternProperties` is ignored because OpenAPI 3.0 does not support it";
-            self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "declared here");
+            self.unsupported(
+                codes::progenitor::NOT_CHECKED,
+                message,
+                place.origin,
+                "declared here",
+            );
         }
         Ok(match &object.additional {
             Additional::Closed if object.patterns.is_empty() => {
@@ -108,7 +113,7 @@ impl<'a> Schemas<'a> {
             let message = format!(
                 "the `Debug` output of progenitor's types contains the secret property `{wire}`"
             );
-            self.unsupported(codes::progenitor::SECRET, message, &place, "this secret");
+            self.unsupported(codes::progenitor::SECRET, message, place.origin, "this secret");
         }
         let default = match &member.presence {
             Presence::Required => None,
@@ -133,7 +138,12 @@ impl<'a> Schemas<'a> {
             Type::Nullable(_) => {
                 let message =
                     format!("progenitor's client cannot send `null` for property `{wire}`");
-                self.unsupported(codes::progenitor::NULL, message, place, "optional and nullable");
+                self.unsupported(
+                    codes::progenitor::NULL,
+                    message,
+                    place.origin,
+                    "optional and nullable",
+                );
             }
             Type::Array(array)
                 if !array.unique && array.min_items.is_none_or(|least| least == 0) =>
@@ -149,7 +159,12 @@ impl<'a> Schemas<'a> {
 
     fn empty(&mut self, wire: &str, place: &Place<'_>) {
         let message = format!("progenitor's client does not send property `{wire}` if it is empty");
-        self.unsupported(codes::progenitor::EMPTY, message, place, "optional, and may be empty");
+        self.unsupported(
+            codes::progenitor::EMPTY,
+            message,
+            place.origin,
+            "optional, and may be empty",
+        );
     }
 
     /// A constant, under a name of its own if progenitor needs one.

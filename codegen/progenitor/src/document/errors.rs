@@ -3,7 +3,7 @@
 use std::iter;
 
 use counterpart_core::media_type::lowercase_essence;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::codes;
 use counterpart_model::{
     Content as Sent, ErrorCase, ErrorKind, Media, Method, Operation, Problem, Status, Type,
 };
@@ -119,8 +119,12 @@ impl<'a> Schemas<'a> {
             "progenitor's client sends `Accept: application/json`, but errors are `{}`",
             types.join("`, `")
         );
-        let diagnostic = Diagnostic::unsupported(codes::progenitor::ACCEPT, message);
-        self.diagnostics.push(diagnostic.at(self.contract.origin.span, "this contract"));
+        self.unsupported(
+            codes::progenitor::ACCEPT,
+            message,
+            &self.contract.origin,
+            "this contract",
+        );
     }
 
     /// None of the errors has a JSON body: the common type is bytes, or nothing.
@@ -132,8 +136,7 @@ impl<'a> Schemas<'a> {
                     "an error from `{}` is returned as undecoded bytes (`{media_type}`)",
                     operation.names.wire
                 );
-                let diagnostic = Diagnostic::unsupported(codes::progenitor::BYTES, message);
-                self.diagnostics.push(diagnostic.at(case.origin.span, "not JSON"));
+                self.unsupported(codes::progenitor::BYTES, message, &case.origin, "not JSON");
                 let called = if lowercase_essence(media_type) == "application/json" {
                     "application/octet-stream"
                 } else {
@@ -162,11 +165,8 @@ impl<'a> Schemas<'a> {
                 Some(_) => (codes::progenitor::STATUS, "an unexpected response"),
                 None => (codes::progenitor::ERROR_BODIES, "an invalid payload"),
             };
-            let diagnostic = Diagnostic::unsupported(
-                code,
-                format!("error `{variant}` of `{name}` is returned as {how}"),
-            );
-            self.diagnostics.push(diagnostic.at(case.origin.span, "has no JSON body"));
+            let message = format!("error `{variant}` of `{name}` is returned as {how}");
+            self.unsupported(code, message, &case.origin, "has no JSON body");
         }
         let mut statuses = own.unwrap_or_else(|| BOTH.to_vec());
         statuses.sort();

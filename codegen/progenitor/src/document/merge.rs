@@ -52,7 +52,7 @@ impl<'a> Schemas<'a> {
             self.unsupported(
                 codes::progenitor::ERROR_BODIES,
                 message,
-                &place,
+                place.origin,
                 "not every error body is an object",
             );
             Ok(make::any())
@@ -155,7 +155,7 @@ impl<'a> Schemas<'a> {
         self.unsupported(
             codes::progenitor::ERROR_BODIES,
             message,
-            place,
+            place.origin,
             "this operation returns those errors",
         );
         Ok(make::any())

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::iter;
 
-use counterpart_diagnostic::{Code, Diagnostic, Severity, codes};
+use counterpart_diagnostic::{Code, Severity, codes};
 use counterpart_model::{Method, Operation, PathPart, Place as In, Served};
 use openapiv3::{PathItem, Paths, ReferenceOr};
 
@@ -109,7 +109,7 @@ impl<'a> Schemas<'a> {
         label: &str,
     ) -> Option<T> {
         let message = format!("{message} `{}`", operation.names.wire);
-        self.diagnostics.push(Diagnostic::skipped(code, message).at(operation.origin.span, label));
+        self.skipped(code, message, &operation.origin, label);
         None
     }
 

@@ -3,7 +3,7 @@
 use std::iter;
 
 use counterpart_core::media_type::is_token;
-use counterpart_diagnostic::{Code, Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_model::{
     Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In, Presence, Shape,
     Type,
@@ -35,20 +35,11 @@ impl<'a> Schemas<'a> {
                     names.push(parameter.name.wire.as_str());
                     all.iter_mut().for_each(|all| all.push(ReferenceOr::Item(lowered.clone())));
                 }
-                Err(left_out) if parameter.presence == Presence::Required => {
-                    self.diagnostics.push(left_out.diagnostic(
-                        Diagnostic::skipped,
-                        operation,
-                        parameter,
-                    ));
-                    all = None;
-                }
                 Err(left_out) => {
-                    self.diagnostics.push(left_out.diagnostic(
-                        Diagnostic::unsupported,
-                        operation,
-                        parameter,
-                    ));
+                    self.diagnostics.push(left_out.diagnostic(operation, parameter));
+                    if parameter.presence == Presence::Required {
+                        all = None;
+                    }
                 }
             }
         }
@@ -70,9 +61,7 @@ impl<'a> Schemas<'a> {
             || "conflicting parameter names".to_owned(),
             |name| format!("`{name}` is used by the client"),
         );
-        let diagnostic = Diagnostic::skipped(codes::progenitor::PARAMETER_NAME, message)
-            .at(operation.origin.span, label);
-        self.diagnostics.push(diagnostic);
+        self.skipped(codes::progenitor::PARAMETER_NAME, message, &operation.origin, &label);
         true
     }
 
@@ -122,7 +111,7 @@ impl<'a> Schemas<'a> {
                     self.unsupported(
                         codes::progenitor::RESERVED,
                         message,
-                        place,
+                        place.origin,
                         "`allowReserved` is set here",
                     );
                 }
@@ -244,12 +233,7 @@ enum LeftOut {
 }
 
 impl LeftOut {
-    fn diagnostic(
-        self,
-        severity: impl Fn(&'static Code, String) -> Diagnostic,
-        operation: &Operation,
-        parameter: &Parameter,
-    ) -> Diagnostic {
+    fn diagnostic(self, operation: &Operation, parameter: &Parameter) -> Diagnostic {
         let (code, label) = match self {
             Self::Cookie => (codes::progenitor::COOKIE, "in a cookie".to_owned()),
             Self::Style(what) => (codes::progenitor::PARAMETER_STYLE, what.to_owned()),
@@ -257,15 +241,14 @@ impl LeftOut {
         };
         let wire = &parameter.name.wire;
         let name = &operation.names.wire;
-        let message = match parameter.presence {
-            Presence::Required => {
-                format!("progenitor cannot serialize `{wire}`, which `{name}` requires")
-            }
-            Presence::Optional | Presence::Defaulted(_) => {
-                format!("progenitor cannot serialize `{wire}` for `{name}`")
-            }
+        let diagnostic = if parameter.presence == Presence::Required {
+            let message = format!("progenitor cannot serialize `{wire}`, which `{name}` requires");
+            Diagnostic::skipped(code, message)
+        } else {
+            let message = format!("progenitor cannot serialize `{wire}` for `{name}`");
+            Diagnostic::unsupported(code, message)
         };
-        severity(code, message).at(parameter.origin.span, label)
+        diagnostic.at(parameter.origin.span, label)
     }
 }
 

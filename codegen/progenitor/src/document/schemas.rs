@@ -91,9 +91,7 @@ impl<'a> Schemas<'a> {
                 self.take_back();
                 let message =
                     format!("progenitor cannot express schema `{}`", definition.name.wire);
-                let diagnostic = Diagnostic::skipped(codes::progenitor::TYPE, message)
-                    .at(definition.origin.span, why);
-                self.diagnostics.push(diagnostic);
+                self.skipped(codes::progenitor::TYPE, message, &definition.origin, &why);
             }
         }
         if !definition.assertions.is_empty() {
@@ -104,7 +102,7 @@ impl<'a> Schemas<'a> {
             self.unsupported(
                 codes::progenitor::NOT_CHECKED,
                 message,
-                &place,
+                place.origin,
                 "these constraints have no equivalent in OpenAPI 3.0",
             );
         }
@@ -141,10 +139,21 @@ impl<'a> Schemas<'a> {
         &mut self,
         code: &'static Code,
         message: impl Into<String>,
-        place: &Place<'_>,
+        origin: &Origin,
         label: &str,
     ) {
-        self.diagnostics.push(Diagnostic::unsupported(code, message).at(place.origin.span, label));
+        self.diagnostics.push(Diagnostic::unsupported(code, message).at(origin.span, label));
+    }
+
+    /// Reports why an operation or a schema is left out.
+    pub(super) fn skipped(
+        &mut self,
+        code: &'static Code,
+        message: String,
+        origin: &Origin,
+        label: &str,
+    ) {
+        self.diagnostics.push(Diagnostic::skipped(code, message).at(origin.span, label));
     }
 
     /// Moves an inline schema to `components` and returns a reference to it.

@@ -38,8 +38,12 @@ impl Schemas<'_> {
                     names.join("`, `"),
                     problem.code
                 );
-                let diagnostic = Diagnostic::unsupported(codes::progenitor::HEADERS, message);
-                self.diagnostics.push(diagnostic.at(problem.origin.span, "declared here"));
+                self.unsupported(
+                    codes::progenitor::HEADERS,
+                    message,
+                    &problem.origin,
+                    "declared here",
+                );
             }
         }
     }

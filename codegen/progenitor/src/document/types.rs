@@ -56,7 +56,7 @@ impl<'a> Schemas<'a> {
     fn text(&mut self, text: &Text, place: &Place<'_>) -> StringType {
         if text.secret {
             let message = "the `Debug` output of progenitor's types contains this secret";
-            self.unsupported(codes::progenitor::SECRET, message, place, "this secret");
+            self.unsupported(codes::progenitor::SECRET, message, place.origin, "this secret");
         }
         StringType {
             format: format(text),
@@ -73,7 +73,7 @@ impl<'a> Schemas<'a> {
         for pattern in unsupported {
             let message =
                 format!("pattern `{}` is not checked by progenitor's types", pattern.ecma);
-            self.unsupported(codes::progenitor::PATTERN, message, place, "this pattern");
+            self.unsupported(codes::progenitor::PATTERN, message, place.origin, "this pattern");
         }
         match used.as_slice() {
             [] => None,
@@ -106,7 +106,7 @@ impl<'a> Schemas<'a> {
                 "uniqueness of items by `{}` is not checked by progenitor's types",
                 array.unique_by.join("`, `")
             );
-            self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "these items");
+            self.unsupported(codes::progenitor::NOT_CHECKED, message, place.origin, "these items");
         }
         let items = self.schema(&array.items, &place.part("Item"))?;
         let mut limits = (make::limit(array.min_items), make::limit(array.max_items));
@@ -122,7 +122,12 @@ impl<'a> Schemas<'a> {
         match limits {
             (Some(min), Some(max)) if min == max && max > LONGEST_ARRAY => {
                 let message = format!("`maxItems: {max}` is not checked by progenitor's types");
-                self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "these items");
+                self.unsupported(
+                    codes::progenitor::NOT_CHECKED,
+                    message,
+                    place.origin,
+                    "these items",
+                );
                 (Some(min), None)
             }
             limits => limits,
@@ -132,7 +137,7 @@ impl<'a> Schemas<'a> {
     fn tuple(&mut self, tuple: &Tuple, place: &Place<'_>) -> ReferenceOr<Schema> {
         let message =
             "`prefixItems` is not supported by OpenAPI 3.0, so the items are untyped JSON";
-        self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "these items");
+        self.unsupported(codes::progenitor::NOT_CHECKED, message, place.origin, "these items");
         let all = if tuple.rest.is_none() { Some(tuple.prefix.len()) } else { None };
         let most = tuple.max_items.and_then(|max| make::limit(Some(max)));
         let most = [all, most].into_iter().flatten().min();
@@ -147,7 +152,12 @@ impl<'a> Schemas<'a> {
     ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         if map.keys.as_ref().is_some_and(|keys| !keys.is_plain()) {
             let message = "`propertyNames` is ignored because OpenAPI 3.0 does not support it";
-            self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "declared here");
+            self.unsupported(
+                codes::progenitor::NOT_CHECKED,
+                message,
+                place.origin,
+                "declared here",
+            );
         }
         let values = self.schema(&map.values, &place.part("Value"))?;
         Ok(make::typed(openapiv3::Type::Object(ObjectType {

@@ -1,4 +1,7 @@
-//! The list of checks on the settings.
+//! The checks on the settings, in the order they run. Users only see the first failure.
+//!
+//! `accept`, `[dependencies]`, shared types and progenitor's settings are checked where they're
+//! applied.
 
 use counterpart_model::Contract;
 use counterpart_openapi::Selection;
@@ -9,79 +12,43 @@ use super::{
 };
 use crate::read::{Language, Reading, Subject, read};
 
-/// A check, and what it needs besides the options.
-enum Check {
-    /// Only needs the contract's language, so it runs before the contract is loaded.
-    Options(fn(&Settings, Language) -> Result<(), UsageError>),
-    /// Compares options with the loaded contract.
-    Contract {
-        /// Returns true if the build sets one of those options. Commands that only check the
-        /// options don't load the contract otherwise.
-        is_needed: fn(&Settings) -> bool,
-        run: fn(&Settings, &Reading) -> Result<(), UsageError>,
-    },
-}
-
-/// The checks in the order they run, with those that need the contract last. Users only see the
-/// first failure. `accept`, `[dependencies]`, shared types and progenitor's settings are checked
-/// where they're applied.
-const CHECKS: &[Check] = &[
-    Check::Options(sdk::check_options),
-    Check::Options(kubernetes::check_options),
-    Check::Options(|settings, _| package::check_keys(settings)),
-    Check::Options(extern_schemas::check_options),
-    Check::Options(undeclared_properties::check_options),
-    Check::Options(applicability::check_options),
-    Check::Options(|settings, _| custom_types::check_attributes(settings)),
-    Check::Options(|settings, _| naming::check_words(settings)),
-    Check::Options(pagination::check_options),
-    Check::Options(prost::check_options),
-    #[cfg(feature = "progenitor")]
-    Check::Options(|settings, _| super::progenitor::check_options(settings)),
-    Check::Contract {
-        is_needed: |settings| {
-            !settings.selection.is_empty() || settings.naming.keep_repeated_ids.is_some()
-        },
-        run: |_, reading| fail_with(&reading.facts.unknown_selections),
-    },
-    Check::Contract {
-        is_needed: |settings| !settings.pages.rules.is_empty(),
-        run: |_, reading| pagination::check_rules(reading),
-    },
-    Check::Contract {
-        is_needed: |settings| {
-            !settings.extern_packages.is_empty() || settings.prost != prost::Prost::default()
-        },
-        run: |settings, reading| {
-            proto_paths::check_extern_packages(settings, reading)?;
-            prost::check_contract(reading)
-        },
-    },
-    Check::Contract {
-        is_needed: |settings| !settings.idempotent.is_empty() || settings.own.first_key().is_some(),
-        run: check_named_items,
-    },
-];
-
+/// Runs the checks that only need the contract's language.
 pub(crate) fn before_reading(settings: &Settings, language: Language) -> Result<(), UsageError> {
-    CHECKS.iter().try_for_each(|check| match check {
-        Check::Options(run) => run(settings, language),
-        Check::Contract { .. } => Ok(()),
-    })
+    sdk::check_options(settings, language)?;
+    kubernetes::check_options(settings, language)?;
+    package::check_keys(settings)?;
+    extern_schemas::check_options(settings, language)?;
+    undeclared_properties::check_options(settings, language)?;
+    applicability::check_options(settings, language)?;
+    custom_types::check_attributes(settings)?;
+    naming::check_words(settings)?;
+    pagination::check_options(settings, language)?;
+    prost::check_options(settings, language)?;
+    #[cfg(feature = "progenitor")]
+    super::progenitor::check_options(settings)?;
+    Ok(())
 }
 
+/// Compares options with the loaded contract. List each option that this checks in
+/// [`refers_to_contract`].
 pub(crate) fn after_reading(settings: &Settings, reading: &Reading) -> Result<(), UsageError> {
-    CHECKS.iter().try_for_each(|check| match check {
-        Check::Options(_) => Ok(()),
-        Check::Contract { run, .. } => run(settings, reading),
-    })
+    fail_with(&reading.facts.unknown_selections)?;
+    pagination::check_rules(reading)?;
+    proto_paths::check_extern_packages(settings, reading)?;
+    prost::check_contract(reading)?;
+    check_named_items(settings, reading)
 }
 
-/// Returns true if the contract has to be loaded to check this build's options.
+/// Returns true if the build sets an option that [`after_reading`] checks. Commands that only check
+/// the options don't load the contract otherwise.
 pub(crate) fn refers_to_contract(settings: &Settings) -> bool {
-    CHECKS
-        .iter()
-        .any(|check| matches!(check, Check::Contract { is_needed, .. } if is_needed(settings)))
+    !settings.selection.is_empty()
+        || settings.naming.keep_repeated_ids.is_some()
+        || !settings.pages.rules.is_empty()
+        || !settings.extern_packages.is_empty()
+        || settings.prost != prost::Prost::default()
+        || !settings.idempotent.is_empty()
+        || settings.own.first_key().is_some()
 }
 
 /// Checks the options that name an OpenAPI document's operations, schemas or formats. Errors in the

@@ -39,9 +39,11 @@ impl From<EnumKind> for Enums {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// The style of the client for an OpenAPI document.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ClientInterface {
+    #[default]
     Counterpart,
     Progenitor,
     ProgenitorBuilder,

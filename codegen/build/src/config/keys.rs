@@ -1,6 +1,6 @@
 //! What each command does with each key of `counterpart.toml`.
 
-use super::{ClientInterface, Config, Side, custom_types};
+use super::{Config, Side, custom_types};
 use crate::{Build, Enums, Sides};
 
 /// The reason for reading a contract. Each purpose follows more keys than the one before it.
@@ -32,6 +32,9 @@ impl Config {
             // These two make up the `Package` that `for_crate` takes.
             name: _,
             runtime: _,
+            // `with_client` applies these two.
+            client: _,
+            progenitor: _,
             // These have no effect; see `retired_keys.rs`.
             interface: _,
             merge_files: _,
@@ -39,7 +42,6 @@ impl Config {
             query_method: _,
             recursive_types: _,
             accept,
-            client,
             dependencies,
             derive,
             enums,
@@ -53,7 +55,6 @@ impl Config {
             operation,
             package,
             pages,
-            progenitor,
             prost,
             schemas,
             sdk,
@@ -115,7 +116,29 @@ impl Config {
         for (name, value) in dependencies {
             build = build.dependency(name, value.to_string());
         }
-        with_client(build, *client, progenitor.as_ref())
+        self.with_client(build)
+    }
+
+    fn with_client(&self, mut build: Build) -> Result<Build, String> {
+        #[cfg(feature = "progenitor")]
+        if let Some(options) = &self.progenitor {
+            build = build.progenitor_options(options.clone());
+        }
+        if self.has_own_client() {
+            return Ok(build);
+        }
+
+        if !cfg!(feature = "progenitor") {
+            return Err("progenitor-style clients require the `progenitor` feature of \
+                        `counterpart-build`"
+                .to_owned());
+        }
+        // These clients are not closed either, so the library's default is no choice here.
+        if build.settings.enums.is_some() {
+            return Err("`--enums` has no effect on progenitor-style clients; remove it".to_owned());
+        }
+        build.settings.client = self.client.unwrap_or_default();
+        Ok(build)
     }
 
     /// Limits a build to the operations that these options select.
@@ -152,36 +175,4 @@ pub fn ignored_keys(build: &Build) -> &[&'static str] {
 
 fn set_keys<const N: usize>(keys: [(&'static str, bool); N]) -> impl Iterator<Item = &'static str> {
     keys.into_iter().filter(|(_, is_set)| *is_set).map(|(key, _)| key)
-}
-
-#[cfg(feature = "progenitor")]
-fn with_client(
-    build: Build,
-    client: Option<ClientInterface>,
-    settings: Option<&crate::ProgenitorOptions>,
-) -> Result<Build, String> {
-    let build = settings.into_iter().cloned().fold(build, Build::progenitor_options);
-    let style = match client {
-        None | Some(ClientInterface::Counterpart) => return Ok(build),
-        Some(ClientInterface::Progenitor) => crate::InterfaceStyle::Positional,
-        Some(ClientInterface::ProgenitorBuilder) => crate::InterfaceStyle::Builder,
-    };
-    // These clients are not closed either, so the library's default is no choice here.
-    if build.settings.enums.is_some() {
-        return Err("`--enums` has no effect on progenitor-style clients; remove it".to_owned());
-    }
-    Ok(build.progenitor(style))
-}
-
-#[cfg(not(feature = "progenitor"))]
-fn with_client(
-    build: Build,
-    client: Option<ClientInterface>,
-    _settings: Option<&toml::Table>,
-) -> Result<Build, String> {
-    if matches!(client, None | Some(ClientInterface::Counterpart)) {
-        return Ok(build);
-    }
-    Err("progenitor-style clients require the `progenitor` feature of `counterpart-build`"
-        .to_owned())
 }

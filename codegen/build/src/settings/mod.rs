@@ -40,6 +40,7 @@ use counterpart_proto::Include;
 use self::custom_types::OwnTypes;
 use self::extern_schemas::ExternCrate;
 use self::prost::Prost;
+use crate::config::ClientInterface;
 use crate::project::Project;
 
 /// The inputs and options of a run. Most fields are explained by the `Build` method that sets them.
@@ -94,7 +95,7 @@ pub(crate) struct Settings {
     pub(crate) accepted: Vec<String>,
     /// The keys of `counterpart.toml` that weren't applied, although they can affect a report.
     pub(crate) ignored_keys: Vec<&'static str>,
-    pub(crate) client: Client,
+    pub(crate) client: ClientInterface,
     #[cfg(feature = "progenitor")]
     pub(crate) progenitor: progenitor::Choices,
     pub(crate) command: String,
@@ -113,17 +114,6 @@ pub(crate) struct Settings {
 
 /// A further check of an OpenAPI document.
 pub(crate) type Lint = fn(&Contract, &Resolver<'_>) -> Diagnostics;
-
-/// The style of the client for an OpenAPI document.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Client {
-    #[default]
-    Counterpart,
-    #[cfg(feature = "progenitor")]
-    Progenitor,
-    #[cfg(feature = "progenitor")]
-    ProgenitorBuilder,
-}
 
 impl Settings {
     pub(crate) fn new(input: &Path) -> Self {
@@ -160,7 +150,7 @@ impl Settings {
     }
 
     pub(crate) fn is_for_progenitor(&self) -> bool {
-        self.client != Client::Counterpart
+        self.client != ClientInterface::Counterpart
     }
 
     /// Returns true if schemas are lowered for a tolerant client, which `check` does too.

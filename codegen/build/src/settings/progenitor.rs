@@ -7,8 +7,9 @@ use std::sync::Arc;
 use counterpart_emit::Layout;
 use counterpart_progenitor::{GenerationSettings, ProgenitorOptions};
 
-use super::{Client, Settings, UsageError, without_effect};
+use super::{Settings, UsageError, without_effect};
 use crate::build::Build;
+use crate::config::ClientInterface;
 
 /// The choices of a [`Build`].
 #[derive(Clone, Default)]
@@ -46,7 +47,7 @@ impl Build {
         settings: impl Fn() -> GenerationSettings + Send + Sync + RefUnwindSafe + 'static,
     ) -> Self {
         if !self.settings.is_for_progenitor() {
-            self.settings.client = Client::Progenitor;
+            self.settings.client = ClientInterface::Progenitor;
         }
         self.settings.progenitor.settings = Some(Arc::new(settings));
         self

@@ -7,8 +7,9 @@ use counterpart_emit::Layout;
 use counterpart_model::Contract;
 use counterpart_progenitor::{InterfaceStyle, Output, ProgenitorOptions, Request};
 
+use crate::config::ClientInterface;
 use crate::settings::rust_path::{self, Kind};
-use crate::settings::{Client, Settings, UsageError};
+use crate::settings::{Settings, UsageError};
 
 /// All types have these, under other paths, so progenitor would derive them twice.
 const DERIVED: [&str; 4] = ["Serialize", "Deserialize", "serde::Serialize", "serde::Deserialize"];
@@ -44,7 +45,7 @@ fn request<'a>(
     contract: &'a Contract,
     expanded: Option<&'a str>,
 ) -> Request<'a> {
-    let is_builder = settings.client == Client::ProgenitorBuilder;
+    let is_builder = settings.client == ClientInterface::ProgenitorBuilder;
     let style = if is_builder { InterfaceStyle::Builder } else { InterfaceStyle::Positional };
     let request = Request::new(contract, expanded, style)
         .options(settings.progenitor.options.clone().unwrap_or_default());

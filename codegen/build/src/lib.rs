@@ -128,3 +128,13 @@ pub use write::reserved_names::is_reserved_file_name;
 fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
+
+/// Joins up to `most` names, and counts the rest: `a, b and 2 more`.
+#[doc(hidden)]
+pub fn first_few(names: &[String], most: usize) -> String {
+    let shown = names.get(..most).unwrap_or(names).join(", ");
+    match names.len().saturating_sub(most) {
+        0 => shown,
+        more => format!("{shown} and {more} more"),
+    }
+}

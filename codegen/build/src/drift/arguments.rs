@@ -6,8 +6,9 @@ use counterpart_diff::verdict::Change;
 use counterpart_emit::signatures;
 use counterpart_model::Contract;
 
+use super::MAX_NAMES;
 use super::advice::ARGUMENTS_CHANGED;
-use super::first_few;
+use crate::first_few;
 use crate::settings::Settings;
 
 /// Returns one change for all functions that have the same old and new arguments.
@@ -27,7 +28,7 @@ pub(super) fn changes(settings: &Settings, old: &Contract, new: &Contract) -> Ve
 
     let changes = functions.into_iter().map(|(difference, names)| {
         let verb = if names.len() == 1 { "takes" } else { "take" };
-        let sentence = format!("{} now {verb} {difference}", first_few(&names));
+        let sentence = format!("{} now {verb} {difference}", first_few(&names, MAX_NAMES));
         Change::new(&ARGUMENTS_CHANGED, difference, sentence)
     });
     changes.collect()

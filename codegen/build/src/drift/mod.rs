@@ -26,11 +26,10 @@ use counterpart_emit::{File, Options, Sides};
 
 use self::advice::{Outcome, RUN_DIFF};
 use crate::build::Build;
-use crate::count;
 use crate::product::{Generation, Product};
 use crate::settings::Settings;
-use crate::write;
 use crate::write::generated_files::had_copy;
+use crate::{count, first_few, write};
 
 /// The number of operations, functions or fields that a line names.
 const MAX_NAMES: usize = 3;
@@ -118,16 +117,7 @@ pub(crate) fn with_operations(operations: &[String], sentence: &str) -> String {
     if operations.is_empty() {
         sentence.to_owned()
     } else {
-        format!("{}: {sentence}", first_few(operations))
-    }
-}
-
-/// Joins the first few names, and counts the rest.
-pub(crate) fn first_few(names: &[String]) -> String {
-    let shown = names.get(..MAX_NAMES).unwrap_or(names).join(", ");
-    match names.len().saturating_sub(MAX_NAMES) {
-        0 => shown,
-        more => format!("{shown} and {more} more"),
+        format!("{}: {sentence}", first_few(operations, MAX_NAMES))
     }
 }
 

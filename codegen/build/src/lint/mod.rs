@@ -247,13 +247,11 @@ impl Check {
 /// Names the other operations or types with the same problem.
 fn also(diagnostic: Diagnostic, others: &[&str]) -> Diagnostic {
     const NAMED: usize = 8;
-    let named =
-        others.iter().take(NAMED).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
-    match others.len().saturating_sub(NAMED) {
-        _ if others.is_empty() => diagnostic,
-        0 => diagnostic.note(format!("the same applies to {named}")),
-        more => diagnostic.note(format!("the same applies to {named} and {more} more")),
+    if others.is_empty() {
+        return diagnostic;
     }
+    let names: Vec<String> = others.iter().map(|name| format!("`{name}`")).collect();
+    diagnostic.note(format!("the same applies to {}", crate::first_few(&names, NAMED)))
 }
 
 fn unanswered_faults(contract: &Contract, operation: &Operation) -> Vec<Fault> {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use counterpart_build::verdict::{Breaks, Change, Position, Side};
-use counterpart_build::{Diff, Sources, Verdict, VersionStep};
+use counterpart_build::{Diff, Sources, Verdict, VersionStep, first_few};
 use counterpart_values::witness::Search;
 
 use super::accepted::Accepted;
@@ -322,13 +322,7 @@ impl Finding<'_> {
     /// `listPets, getPet, addPet and 2 more`
     pub(super) fn operations(&self) -> Option<String> {
         let all = &self.change.operations;
-        let named =
-            all.iter().take(NAMED_OPERATIONS).map(String::as_str).collect::<Vec<_>>().join(", ");
-        match all.len().saturating_sub(NAMED_OPERATIONS) {
-            _ if all.is_empty() => None,
-            0 => Some(named),
-            more => Some(format!("{named} and {more} more")),
-        }
+        (!all.is_empty()).then(|| first_few(all, NAMED_OPERATIONS))
     }
 
     /// `listPets: SENTENCE`

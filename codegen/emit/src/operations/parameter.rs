@@ -196,18 +196,18 @@ fn kind_values(kinds: &[Kind], scope: &mut Scope<'_>) -> String {
 pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
     let name = scope.import("counterpart::message::Kind");
     match kind {
-        Kind::Text => format!("{name}::Text"),
-        Kind::Whole => format!("{name}::Whole"),
-        Kind::Bare => format!("{name}::Bare"),
-        Kind::Guess => format!("{name}::Guess"),
+        Kind::Text
+        | Kind::Whole
+        | Kind::Bare
+        | Kind::Guess
+        | Kind::Boolean
+        | Kind::Number
+        | Kind::Commaless => format!("{name}::{kind:?}"),
         Kind::Array(items) => format!("{name}::Array(&{})", kind_value(items, scope)),
         Kind::Object(members, rest) => {
             let (members, rest) = object_parts(members, rest.as_deref(), scope);
             format!("{name}::Object({members}, {rest})")
         }
-        Kind::Boolean => format!("{name}::Boolean"),
-        Kind::Number => format!("{name}::Number"),
-        Kind::Commaless => format!("{name}::Commaless"),
         Kind::Enclosing(level) => format!("{name}::Enclosing({level})"),
         Kind::Words(words) => {
             format!("{name}::Words({})", list(words.iter().map(|word| string(word))))

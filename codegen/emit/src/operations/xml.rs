@@ -1,6 +1,6 @@
 //! Elements and attributes of XML contents, as data.
 
-use counterpart_model::{Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace};
+use counterpart_model::{Xml, XmlForm, XmlMember, XmlName, XmlPlace};
 
 use super::parameter::kind_value;
 use crate::context::scope::Scope;
@@ -28,13 +28,8 @@ fn form(form: &XmlForm, xml: &str, scope: &mut Scope<'_>) -> String {
         XmlForm::Text(kind) => format!("{xml}::Form::Text({})", kind_value(kind, scope)),
         XmlForm::Items(item, form) => format!("{xml}::Form::Items({}, {form})", name(item, xml)),
         XmlForm::Object(members, others) => {
-            let others = match others {
-                XmlOthers::Closed => "Closed".to_owned(),
-                XmlOthers::Ignored => "Ignored".to_owned(),
-                XmlOthers::Kept(form) => format!("Kept({form})"),
-            };
             let members = list(members.iter().map(|one| member(one, xml)));
-            format!("{xml}::Form::Object({members}, {xml}::Others::{others})")
+            format!("{xml}::Form::Object({members}, {xml}::Others::{others:?})")
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Assertions as values of the runtime's `Assertion`, which evaluates them.
 
-use counterpart_model::{Assertion, Bound, JsonType, Pattern, Type};
+use counterpart_model::{Assertion, Bound, Pattern, Type};
 
 use super::decoding::{decode_value, length_limit};
 use crate::context::scope::Scope;
@@ -129,7 +129,7 @@ fn with_values(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
     let (variant, content) = match assertion {
         Assertion::Types(types) => {
             let name = scope.import("counterpart::JsonType");
-            ("Types", list(types.iter().map(|ty| format!("{name}::{}", json_type(*ty)))))
+            ("Types", list(types.iter().map(|ty| format!("{name}::{ty:?}"))))
         }
         Assertion::Const(value) => ("Const", string(&value.to_json())),
         Assertion::Enum(values) => {
@@ -172,16 +172,4 @@ fn strings(texts: &[String]) -> String {
 fn number_limit(variant: &str, bound: &Bound) -> String {
     let exclusive = if bound.exclusive { "Exclusive" } else { "" };
     format!("{exclusive}{variant}({})", string(&bound.to_json()))
-}
-
-fn json_type(ty: JsonType) -> &'static str {
-    match ty {
-        JsonType::Null => "Null",
-        JsonType::Boolean => "Boolean",
-        JsonType::Integer => "Integer",
-        JsonType::Number => "Number",
-        JsonType::String => "String",
-        JsonType::Array => "Array",
-        JsonType::Object => "Object",
-    }
 }

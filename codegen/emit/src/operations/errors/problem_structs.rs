@@ -1,8 +1,8 @@
 //! The module `problem`: a type for each coded problem.
 
 use counterpart_model::{
-    Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, ProblemId,
-    Retry, RetryWhen, Type,
+    Contract, HeaderField, Literal, Member, MemberSource, Presence, Problem, ProblemId, Retry,
+    RetryWhen, Type,
 };
 
 use super::constructors::{print_because, print_setters};
@@ -114,9 +114,7 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
     head.push_str(
         &problem.retry.as_ref().map_or_default(|retry| format!(", retry {}", self::retry(retry))),
     );
-    head.push_str(
-        &problem.effect.map_or_default(|effect| format!(", effect {}", self::effect(effect))),
-    );
+    head.push_str(&problem.effect.map_or_default(|effect| format!(", effect {effect:?}")));
     let mut entries = Vec::new();
     for member in &problem.members {
         entries.push(self::member(problem, &member.wire, &member.source, scope));
@@ -185,14 +183,6 @@ fn retry(retry: &Retry) -> String {
     let after = retry.after_ms.map_or_default(|after| format!(".after({})", integer(after.into())));
     let most = retry.at_most.map_or_default(|most| format!(".at_most({most})"));
     format!("{when}{after}{most}")
-}
-
-fn effect(effect: Effect) -> &'static str {
-    match effect {
-        Effect::None => "None",
-        Effect::Partial => "Partial",
-        Effect::Unknown => "Unknown",
-    }
 }
 
 fn member(problem: &Problem, wire: &str, source: &MemberSource, scope: &mut Scope<'_>) -> Entry {

@@ -1,6 +1,6 @@
 //! A strict service's `code` module, which has a constant for each error code.
 
-use counterpart_model::rpc::{Code, RetryRule};
+use counterpart_model::rpc::Code;
 
 use super::{Input, ServiceFolder, sheet};
 use crate::options::File;
@@ -26,16 +26,9 @@ pub(super) fn code_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
 
 /// Prints an entry such as `TIMEOUT "TIMEOUT" = 3, status 4, retry Reads;`.
 fn print_code(code: &Code, sheet: &mut Sheet) {
-    let Code { upper: constant, number, status, .. } = code;
+    let Code { upper: constant, number, status, retry, .. } = code;
     let wire = string(&code.name.wire);
-    let retry = match code.retry {
-        RetryRule::Never => "Never",
-        RetryRule::Always => "Always",
-        RetryRule::PerError => "PerError",
-        RetryRule::IfUnchanged => "IfUnchanged",
-        RetryRule::Reads => "Reads",
-    };
 
     sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &code.docs));
-    sheet.line(format!("{constant} {wire} = {number}, status {status}, retry {retry};"));
+    sheet.line(format!("{constant} {wire} = {number}, status {status}, retry {retry:?};"));
 }

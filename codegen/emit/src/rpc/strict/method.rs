@@ -1,6 +1,6 @@
 //! A strict service's `method` module: each method's deadline, effect and error codes, as data.
 
-use counterpart_model::rpc::{Effect, StrictMethod, StrictService};
+use counterpart_model::rpc::{StrictMethod, StrictService};
 
 use super::{Input, ServiceFolder, sheet};
 use crate::options::File;
@@ -32,11 +32,7 @@ pub(super) fn method_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File 
 
 /// Prints an entry such as `GET "Get" ("get", 1, 0) Read within 5 [TIMEOUT, INTERNAL];`.
 fn print_method(service: &StrictService, method: &StrictMethod, sheet: &mut Sheet) {
-    let effect = match method.effect {
-        Effect::Read => "Read",
-        Effect::Mutate => "Mutate",
-        Effect::Negotiate => "Negotiate",
-    };
+    let effect = method.effect;
     let constant = &method.upper;
     let wire = string(&method.name.wire);
     let operation = string(&method.operation);
@@ -50,7 +46,7 @@ fn print_method(service: &StrictService, method: &StrictMethod, sheet: &mut Shee
         sheet,
         "
         /// `{path}`
-        {constant} {wire} ({operation}, {major}, {minor}) {effect} within {seconds} [{codes}];
+        {constant} {wire} ({operation}, {major}, {minor}) {effect:?} within {seconds} [{codes}];
         "
     );
 }

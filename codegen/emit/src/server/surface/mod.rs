@@ -8,8 +8,8 @@ mod tables;
 use std::collections::BTreeSet;
 
 use counterpart_model::{
-    Aggregate, AuditPlace, AuditWhen, Bind, Contract, Cursor, ErrorKind, Fault, GateId, Operation,
-    Outside, Policy, RejectRule, Status,
+    Aggregate, Audit, Contract, Cursor, ErrorKind, Fault, GateId, Operation, Outside, Policy,
+    RejectRule, Status,
 };
 
 use self::tables::Tables;
@@ -237,10 +237,10 @@ fn policies(operation: &Operation, scope: &mut Scope<'_>) -> Vec<Field> {
     fields.extend(policy.page.as_ref().map(|page| ("cursor", cursor(&page.cursor, scope))));
     fields.extend(policy.audit.as_ref().map(|audit| {
         let relation = string(&audit.relation);
-        let when = audit_when(audit.when);
-        let place = audit_place(audit.place);
-        let rule =
-            format!("relation: {relation}, when: AuditWhen::{when}, place: AuditPlace::{place}");
+        let Audit { when, place, .. } = audit;
+        let rule = format!(
+            "relation: {relation}, when: AuditWhen::{when:?}, place: AuditPlace::{place:?}"
+        );
         ("audit", format!("AuditRule {{ {rule} }}"))
     }));
     fields.extend(policy.event.as_ref().map(|event| {
@@ -285,35 +285,12 @@ fn cursor(cursor: &Cursor, scope: &Scope<'_>) -> String {
     let longest = scope.text_of(&cursor.position).and_then(|text| text.max_length);
     // Four bytes for each character, and two quotes.
     let length = longest.map_or(NUMBER, |max| max.saturating_mul(4).saturating_add(2));
-    let bind = |bind: &Bind| {
-        let bind = match bind {
-            Bind::Caller => "Caller",
-            Bind::Operation => "Operation",
-            Bind::Path => "Path",
-        };
-        format!("Bind::{bind}")
-    };
     let parameter = string(&cursor.parameter.wire);
-    let bind = list(cursor.bind.iter().map(bind));
+    let bind = list(cursor.bind.iter().map(|bind| format!("Bind::{bind:?}")));
     format!(
         "CursorRule {{ parameter: {parameter}, bind: {bind}, length: {} }}",
         integer(length.into())
     )
-}
-
-fn audit_when(when: AuditWhen) -> &'static str {
-    match when {
-        AuditWhen::Success => "Success",
-        AuditWhen::Granted => "Granted",
-        AuditWhen::Always => "Always",
-    }
-}
-
-fn audit_place(place: AuditPlace) -> &'static str {
-    match place {
-        AuditPlace::Adapter => "Adapter",
-        AuditPlace::Transaction => "Transaction",
-    }
 }
 
 fn outside_name(outside: Outside) -> &'static str {

@@ -7,8 +7,7 @@
 use std::collections::BTreeMap;
 
 use counterpart_model::{
-    ApiKeyPlace, Contract, FaultSource, PreparedAnswer, PreparedId, Scheme, SchemeId, SchemeKind,
-    ViolationForm,
+    Contract, FaultSource, PreparedAnswer, PreparedId, Scheme, SchemeId, SchemeKind, ViolationForm,
 };
 
 use crate::context::scope::Scope;
@@ -158,17 +157,12 @@ fn optional(value: Option<String>) -> String {
 
 fn scheme_value(scheme: &Scheme) -> String {
     let kind = match &scheme.kind {
-        SchemeKind::Bearer => "Bearer".to_owned(),
-        SchemeKind::Basic => "Basic".to_owned(),
-        SchemeKind::MutualTls => "MutualTls".to_owned(),
+        SchemeKind::Bearer | SchemeKind::Basic | SchemeKind::MutualTls => {
+            format!("{:?}", scheme.kind)
+        }
         SchemeKind::Http(name) => format!("Http({})", string(name)),
         SchemeKind::ApiKey(place, name) => {
-            let place = match place {
-                ApiKeyPlace::Query => "Query",
-                ApiKeyPlace::Header => "Header",
-                ApiKeyPlace::Cookie => "Cookie",
-            };
-            format!("ApiKey(ApiKeyPlace::{place}, {})", string(name))
+            format!("ApiKey(ApiKeyPlace::{place:?}, {})", string(name))
         }
     };
     format!("Scheme {{ name: {}, kind: SchemeKind::{kind} }}", string(&scheme.name.wire))
@@ -199,18 +193,18 @@ fn fault_members(members: &[(String, FaultSource)]) -> String {
 fn fault_source(source: &FaultSource) -> String {
     let source = match source {
         FaultSource::Literal(value) => format!("Literal({})", string(&value.to_json())),
-        FaultSource::Detail => "Detail".to_owned(),
         FaultSource::DetailUpTo(most) => format!("DetailUpTo({})", integer((*most).into())),
-        FaultSource::Instance => "Instance".to_owned(),
-        FaultSource::RequestId => "RequestId".to_owned(),
-        FaultSource::Pointer => "Pointer".to_owned(),
-        FaultSource::Place => "Place".to_owned(),
+        FaultSource::Detail
+        | FaultSource::Instance
+        | FaultSource::RequestId
+        | FaultSource::Pointer
+        | FaultSource::Place => format!("{source:?}"),
         FaultSource::Object(members) => format!("Object({})", fault_members(members)),
         FaultSource::Violations(form) => {
             let form = match form {
-                ViolationForm::Joined => "Joined".to_owned(),
-                ViolationForm::Sentences => "Sentences".to_owned(),
-                ViolationForm::ByProperty => "ByProperty".to_owned(),
+                ViolationForm::Joined | ViolationForm::Sentences | ViolationForm::ByProperty => {
+                    format!("{form:?}")
+                }
                 ViolationForm::Objects(members) => format!("Objects({})", fault_members(members)),
             };
             format!("Violations(Form::{form})")

@@ -113,9 +113,7 @@ fn print_part(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mu
         )));
     }
     call::print_operations("Client", part.operations, scope, sheet);
-    if scope.names().next().is_some() {
-        scope.module(root, "types");
-    }
+    scope.import_used_types(root);
 }
 
 /// Prints the contents of `client.rs`.
@@ -195,9 +193,7 @@ fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
         credential_setters => print_credential_setters(CREDENTIAL_SELECTION, scope, sheet),
         operations => call::print_operations("Sender", &webhooks, scope, sheet),
     );
-    if scope.names().next().is_some() {
-        scope.module("super", "types");
-    }
+    scope.import_used_types("super");
 }
 
 fn client_docs(contract: &Contract) -> Paragraphs {

@@ -142,6 +142,13 @@ impl<'a> Scope<'a> {
         self.uses.add("counterpart", keyword);
     }
 
+    /// Imports the `types` module from `root` if the file refers to a definition so far.
+    pub(crate) fn import_used_types(&mut self, root: &str) {
+        if !self.named.is_empty() {
+            self.module(root, "types");
+        }
+    }
+
     /// Imports a name of the generated crate.
     pub(crate) fn module(&mut self, path: &str, name: &str) {
         self.uses.add(path, name);

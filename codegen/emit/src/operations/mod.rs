@@ -94,9 +94,7 @@ fn main_types(operation: &Operation) -> Vec<&str> {
 }
 
 fn import_modules(operations: &[&Operation], root: &str, scope: &mut Scope<'_>) {
-    if scope.names().next().is_some() {
-        scope.module(root, "types");
-    }
+    scope.import_used_types(root);
     if operations.iter().any(|operation| has_coded_errors(operation)) {
         scope.module(root, "problem");
     }

@@ -40,9 +40,7 @@ pub(super) fn problem_file(modules: &Modules<'_>, docs: &Paragraphs, parent: &mu
     let declaration = declare_any_problem(&name, &root, &mut scope);
     scope.import_macro(declaration.keyword);
     declaration.print(&mut sheet);
-    if scope.names().next().is_some() {
-        scope.module(&root, "types");
-    }
+    scope.import_used_types(&root);
     File { path: "problem.rs".to_owned(), text: scope.file_text(docs, sheet) }
 }
 

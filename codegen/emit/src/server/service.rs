@@ -53,9 +53,7 @@ pub(super) fn print_service_trait(
     }
 
     scope.glob(&format!("{root}::operations"));
-    if scope.names().next().is_some() {
-        scope.module(root, "types");
-    }
+    scope.import_used_types(root);
 }
 
 /// Returns an operation's description from the contract, followed by its method and path.

@@ -74,9 +74,7 @@ fn file_text(
     if modules.has_features() {
         print_serde(problems, &mut sheet);
     }
-    if scope.names().next().is_some() {
-        scope.module(root, "types");
-    }
+    scope.import_used_types(root);
     scope.file_text(&file_docs(contract, modules), sheet)
 }
 

@@ -127,9 +127,7 @@ fn print_operations(
     if !part.operations.is_empty() {
         scope.module(root, "operations");
     }
-    if scope.names().next().is_some() {
-        scope.module(root, "types");
-    }
+    scope.import_used_types(root);
 }
 
 fn contract_fields(contract: &Contract, tables: &Tables) -> Vec<Field> {

@@ -15,8 +15,6 @@ use crate::options::{Evolution, File, Layout, Options, Sides};
 use crate::package::root_file::root_file;
 use crate::package::version::{self, Versioned};
 use crate::package::{manifest, prelude, sdk};
-use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
 use crate::server::{gate, surface};
 use crate::{client, operations, server, types, webhooks};
 
@@ -70,7 +68,7 @@ fn has_tag_features(options: &Options) -> bool {
 fn operation_files(served: &Contract, modules: &Modules<'_>, outline: &mut Outline) -> Vec<File> {
     let options = modules.options;
     let mut files = operations::operation_files(modules.contract, modules, outline);
-    files.push(errors::taxonomy_file(modules.contract, modules.header));
+    files.push(errors::taxonomy_file(modules));
     if options.sides.server() && !served.operations.is_empty() {
         let modules = Modules::new(served, options, modules.header);
         files.extend(gate::gate_file(served, &modules, outline));
@@ -78,16 +76,14 @@ fn operation_files(served: &Contract, modules: &Modules<'_>, outline: &mut Outli
         files.extend(surface::surface_files(served, &modules));
     }
     if options.sides.client() {
-        files.extend(client::client_files(modules.contract, modules));
+        files.extend(client::client_files(modules));
         files.push(errors::documented_error_file(modules));
     }
     files
 }
 
 fn versions(contract: &Contract, evolution: &Evolution, modules: &Modules<'_>) -> File {
-    let lead = format!("Versions of the `{}` contract.", contract.name.wire);
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
+    let mut sheet = modules.new_sheet("Versions of the `{}` contract.");
     let traits: Vec<String> =
         contract.services.iter().map(|service| modules.version_trait(&service.rust)).collect();
     let services = traits.iter().map(String::as_str).collect();

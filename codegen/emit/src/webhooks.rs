@@ -36,10 +36,8 @@ pub(crate) fn webhook_files(api: &Modules<'_>, siblings: &[File]) -> Vec<File> {
         let modules = api.nested(received);
         let module = ServerModule {
             name: "receiver",
-            lead:
-                "The receiver for webhooks and callbacks: traits to implement, and a router that \
-                   calls them."
-                    .to_owned(),
+            lead: "The receiver for webhooks and callbacks: traits to implement, and a router that \
+                   calls them.",
             next_to: options.sides.server().then_some(api),
             receiver_leniency: Some(leniency(options)),
         };

@@ -12,15 +12,13 @@ use crate::context::layout::Modules;
 use crate::context::scope::Scope;
 use crate::operations::{inputs, request_fields};
 use crate::options::File;
-use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
-use crate::print::{NO_WRAP, Sheet, template};
+use crate::print::{NO_WRAP, template};
 
 pub(super) fn disabled_file(modules: &Modules<'_>) -> File {
     let lead = "Placeholders for disabled operations, so that the compiler can name the missing \
                 feature.";
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
+    let mut sheet = modules.new_sheet(lead);
 
     let mut scope = Scope::beside_types(modules.contract, BTreeSet::new());
     for group in modules.groups() {

@@ -50,10 +50,8 @@ const CREDENTIAL_SELECTION: &str = "Each request includes every credential liste
                                     `security`, all credentials are sent.";
 
 /// Returns `client.rs`, plus a file for each part if the operations are split up.
-pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
-    let docs =
-        Paragraphs::sentence(format!("The client for the `{}` contract.", contract.name.wire))
-            .and_line(modules.header);
+pub(crate) fn client_files(modules: &Modules<'_>) -> Vec<File> {
+    let docs = modules.file_docs("The client for the `{}` contract.");
     let mut scope = client_scope("Client", modules);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
@@ -82,8 +80,7 @@ pub(crate) fn sender_file(modules: &Modules<'_>) -> File {
     let mut sheet = Sheet::default();
     scope.glob("super::operations");
     print_sender(contract, &mut scope, &mut sheet);
-    let docs = Paragraphs::sentence("A client that sends webhooks and callbacks.")
-        .and_line(modules.header);
+    let docs = modules.file_docs("A client that sends webhooks and callbacks.");
     File { path: "sender.rs".to_owned(), text: scope.file_text(&docs, sheet) }
 }
 

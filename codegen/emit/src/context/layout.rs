@@ -133,6 +133,18 @@ impl<'a> Modules<'a> {
         self.parts.len() > 1 || self.features.is_some()
     }
 
+    /// A file's documentation: `lead`, with the contract's name in place of `{}`, and the header.
+    pub(crate) fn file_docs(&self, lead: &str) -> Paragraphs {
+        Paragraphs::sentence(lead.replace("{}", &self.contract.name.wire)).and_line(self.header)
+    }
+
+    /// Starts a file with its [documentation](Self::file_docs).
+    pub(crate) fn new_sheet(&self, lead: &str) -> Sheet {
+        let mut sheet = Sheet::default();
+        sheet.file_docs(&self.file_docs(lead));
+        sheet
+    }
+
     /// The files of a module: a single one, or one that lists the parts and one for each of them.
     /// `names` is as for [`print_parts`](Self::print_parts). `print` gets a part and the path of
     /// the generated modules.
@@ -143,15 +155,13 @@ impl<'a> Modules<'a> {
         names: fn(&Operation) -> Vec<&str>,
         mut print: impl FnMut(&Part<'_, 'a>, &str) -> String,
     ) -> Vec<File> {
-        let docs = Paragraphs::sentence(lead.replace("{}", &self.contract.name.wire))
-            .and_line(self.header);
+        let docs = self.file_docs(lead);
         if !self.is_split() {
             let operations = self.parts.first().map_or(&[][..], |(_, operations)| operations);
             let text = print(&Part { docs, operations, condition: None }, &self.root(1));
             return vec![File { path: format!("{module}.rs"), text }];
         }
-        let mut sheet = Sheet::default();
-        sheet.file_docs(&docs);
+        let mut sheet = self.new_sheet(lead);
         sheet.blank();
         self.print_parts(names, &mut sheet);
         let root = File { path: format!("{module}.rs"), text: sheet.finish() };

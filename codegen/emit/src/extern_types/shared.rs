@@ -20,7 +20,6 @@ use crate::context::layout::Modules;
 use crate::context::scope::Scope;
 use crate::options::{Enums, File, Options, Sides};
 use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
 use crate::types::declare;
 
@@ -135,8 +134,7 @@ pub(crate) fn print_import(import: &Import, local_name: &str, sheet: &mut Sheet)
 pub(crate) fn fingerprints_file(contract: &Contract, modules: &Modules<'_>) -> File {
     let lead = "Fingerprints that let dependent crates check that these types match what they \
                 expect.";
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
+    let mut sheet = modules.new_sheet(lead);
     sheet.line("#![doc(hidden)]");
     sheet.line("#![allow(non_upper_case_globals, reason = \"constants are named after types\")]");
     sheet.blank();

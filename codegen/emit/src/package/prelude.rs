@@ -11,7 +11,6 @@ use crate::context::outline::Outline;
 use crate::operations::{is_recorded, result_name};
 use crate::options::File;
 use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
 use crate::server::{Needs, has_trait, own_name, problem_name};
 
@@ -63,8 +62,8 @@ pub(crate) fn prelude_file(
         ("webhooks", has_webhooks),
     ];
 
-    let mut prelude = Prelude { modules, sheet: Sheet::default() };
-    prelude.print_head();
+    let sheet = modules.new_sheet("Common imports for implementing or calling the `{}` contract.");
+    let mut prelude = Prelude { modules, sheet };
     let root = modules.root(1);
     let needs = |module: &str| condition(module, modules);
     for (module, _) in whole_modules.into_iter().filter(|(_, exists)| *exists) {
@@ -107,12 +106,6 @@ struct Prelude<'m> {
 }
 
 impl Prelude<'_> {
-    fn print_head(&mut self) {
-        let name = &self.modules.contract.name.wire;
-        let lead = format!("Common imports for implementing or calling the `{name}` contract.");
-        self.sheet.file_docs(&Paragraphs::sentence(lead).and_line(self.modules.header));
-    }
-
     fn export(&mut self, condition: Option<&str>, module: &str, names: &[String]) {
         let list = match names {
             [] => return,

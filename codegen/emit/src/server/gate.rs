@@ -56,11 +56,8 @@ pub(crate) fn gate_file(
         sheet.record_name("self", "Refusal");
     }
     print_gate_trait(checks, &mut scope, &mut sheet);
-    let lead = format!(
-        "The `{}` contract's permissions, and the trait that checks them.",
-        contract.name.wire
-    );
-    let docs = Paragraphs::sentence(lead).and_line(modules.header);
+    let docs =
+        modules.file_docs("The `{}` contract's permissions, and the trait that checks them.");
     let mut sheet = scope.file_sheet(&docs, sheet);
     outline.add("gate", &mut sheet);
     Some(File { path: "gate.rs".to_owned(), text: sheet.finish() })

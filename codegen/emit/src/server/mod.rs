@@ -100,8 +100,8 @@ pub(crate) fn has_trait(name: &str, contract: &Contract) -> bool {
 /// A module with traits and a router: `server`, or the webhook receiver.
 pub(crate) struct ServerModule<'m> {
     pub name: &'static str,
-    /// The first sentence of its documentation.
-    pub lead: String,
+    /// The first sentence of its documentation, as for [`Modules::file_docs`].
+    pub lead: &'static str,
     /// The modules of another server in the same crate.
     pub next_to: Option<&'m Modules<'m>>,
     /// Set for the webhook receiver: a call that makes its service accept more than the contract
@@ -115,11 +115,8 @@ pub(crate) fn server_files(
     modules: &Modules<'_>,
     outline: &mut Outline,
 ) -> Vec<File> {
-    let name = &contract.name.wire;
-    let lead = format!(
-        "The server for the `{name}` contract: traits to implement, and a router that \
-                 calls them."
-    );
+    let lead = "The server for the `{}` contract: traits to implement, and a router that calls \
+                them.";
     module_files(
         contract,
         modules,
@@ -134,7 +131,7 @@ pub(crate) fn module_files(
     module: &ServerModule<'_>,
     outline: &mut Outline,
 ) -> Vec<File> {
-    let docs = Paragraphs::sentence(&module.lead).and_line(modules.header);
+    let docs = modules.file_docs(module.lead);
     let mut scope = server_scope(contract);
     let root = &modules.root(1);
     let mut sheet = Sheet::default();

@@ -24,9 +24,7 @@ pub(crate) fn selectors_file(served: &Contract, modules: &Modules<'_>) -> Option
         return None;
     }
 
-    let lead = format!("Operation IDs and tags of the `{}` contract.", served.name.wire);
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
+    let mut sheet = modules.new_sheet("Operation IDs and tags of the `{}` contract.");
     if has_server {
         print_modules("operation", &served.operations, &served.services, &mut sheet);
     }

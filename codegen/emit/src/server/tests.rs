@@ -59,9 +59,7 @@ fn client() {
     let contract = bundles();
     let options = options();
     let modules = Modules::new(&contract, &options, HEADER);
-    let text: String = crate::client::client_files(&contract, &modules)
-        .into_iter()
-        .map(|file| file.text)
-        .collect();
+    let text: String =
+        crate::client::client_files(&modules).into_iter().map(|file| file.text).collect();
     insta::assert_snapshot!(text);
 }

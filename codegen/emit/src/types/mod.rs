@@ -53,6 +53,8 @@ pub(crate) use traits::always_has_serde;
 /// slow in editors and in reviews.
 const MOST_ENTRIES: usize = 1_000;
 
+const LEAD: &str = "Types for the `{}` contract's schemas.";
+
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names
 /// no type.
 pub(crate) fn type_files(
@@ -88,11 +90,6 @@ fn entries(definition: &Definition) -> usize {
     }
 }
 
-fn file_docs(contract: &Contract, modules: &Modules<'_>) -> Paragraphs {
-    Paragraphs::sentence(format!("Types for the `{}` contract's schemas.", contract.name.wire))
-        .and_line(modules.header)
-}
-
 fn file_text(
     module: &Scope<'_>,
     modules: &Modules<'_>,
@@ -120,7 +117,7 @@ fn file_text(
     if scope.names().any(|name| !own.contains(name)) {
         scope.glob("super");
     }
-    scope.file_text(&file_docs(module.contract, modules), sheet)
+    scope.file_text(&modules.file_docs(LEAD), sheet)
 }
 
 /// Separates the newtypes that have the same name as a field from the other definitions.
@@ -202,8 +199,7 @@ fn split_files(
         let module = if *part == 1 { letter } else { format!("{letter}_{part}") };
         parts.entry(module).or_default().push(definition);
     }
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(scope.contract, modules));
+    let mut sheet = modules.new_sheet(LEAD);
     parts.keys().for_each(|module| sheet.line(format!("mod {module};")));
     sheet.blank();
     parts.keys().for_each(|module| sheet.line(format!("pub use self::{module}::*;")));
@@ -228,8 +224,7 @@ fn grouped_files(
     let groups =
         grouping.groups(contract.types.iter().map(|(id, one)| (features.of_type(id), one)));
 
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(contract, modules));
+    let mut sheet = modules.new_sheet(LEAD);
     print_groups(&groups, |definition| vec![&definition.name.rust], &mut sheet);
     let root = File { path: "types.rs".to_owned(), text: sheet.finish() };
 

@@ -18,6 +18,8 @@ use crate::print::literal::{integer, string};
 use crate::types;
 use crate::types::named_arguments::{Kind, fields_struct};
 
+const LEAD: &str = "One problem type for each error code in the `{}` contract.";
+
 /// `problem.rs`, and the files below it if features select among the problems. There are none
 /// without coded problems.
 pub(crate) fn problem_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
@@ -35,8 +37,7 @@ pub(crate) fn problem_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
         Grouping { most: usize::MAX, size: |_| 1, name: |one| &one.rust };
     let conditions = (0..).map(|index| features.of_problem(ProblemId(index)));
     let groups = grouping.groups(conditions.zip(&contract.problems));
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(contract, modules));
+    let mut sheet = modules.new_sheet(LEAD);
     print_groups(&groups, |problem| vec![&problem.rust], &mut sheet);
 
     // Only a crate has features, so `root` is the same at every depth.
@@ -45,12 +46,6 @@ pub(crate) fn problem_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
         text: file_text(contract, &group.items, root, modules),
     });
     files.chain([File { path, text: sheet.finish() }]).collect()
-}
-
-fn file_docs(contract: &Contract, modules: &Modules<'_>) -> Paragraphs {
-    let lead =
-        format!("One problem type for each error code in the `{}` contract.", contract.name.wire);
-    Paragraphs::sentence(lead).and_line(modules.header)
 }
 
 fn file_text(
@@ -75,7 +70,7 @@ fn file_text(
         print_serde(problems, &mut sheet);
     }
     scope.import_used_types(root);
-    scope.file_text(&file_docs(contract, modules), sheet)
+    scope.file_text(&modules.file_docs(LEAD), sheet)
 }
 
 /// The traits of serde cover the body. A problem with a required header field cannot be made from

@@ -1,20 +1,19 @@
 //! The module `taxonomy`: the statuses and codes of every operation, as data.
 
-use counterpart_model::{Contract, Operation};
+use counterpart_model::Operation;
 
+use crate::context::layout::Modules;
 use crate::options::File;
-use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::server::surface::coded_problems;
 
 /// The file. It lists what a server answers, so operations that only clients have are not in it.
-pub(crate) fn taxonomy_file(contract: &Contract, header: &str) -> File {
-    let lead = format!("A table of the `{}` contract's error codes.", contract.name.wire);
+pub(crate) fn taxonomy_file(modules: &Modules<'_>) -> File {
+    let contract = modules.contract;
     let docs = Paragraphs::sentence("The operation, status and code of every documented problem.");
     let all_served = contract.operations.iter().all(Operation::is_served);
-    let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(header));
+    let mut sheet = modules.new_sheet("A table of the `{}` contract's error codes.");
     sheet.docs(&if all_served {
         docs
     } else {

@@ -25,8 +25,7 @@ type Field = (&'static str, String);
 
 /// `surface.rs`, and a file for each part if there are many operations.
 pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
-    let lead = format!("Static data that drives the `{}` contract's server.", contract.name.wire);
-    let docs = Paragraphs::sentence(lead).and_line(modules.header);
+    let docs = modules.file_docs("Static data that drives the `{}` contract's server.");
     let tables = Tables::new(contract);
     let mut scope = surface_scope(contract);
     let mut sheet = Sheet::default();

@@ -10,7 +10,7 @@ use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::{Paragraphs, abridged};
 use crate::print::literal::{joined, string};
 use crate::types::building::{self, Settable};
-use crate::types::decoding::{decode_value, length_limit};
+use crate::types::decoding::{decode_value, length_range};
 use crate::types::limits::with_limits;
 use crate::types::named_arguments::{Kind, fields_struct};
 
@@ -169,7 +169,7 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
     };
     let limits = match (part.min_items, part.max_items) {
         (None, None) => String::new(),
-        (min, max) => format!("[{}, {}]", length_limit(min, "0"), length_limit(max, "usize::MAX")),
+        (min, max) => format!("[{}]", joined(length_range(min, max))),
     };
     let space = if decoding.is_empty() { "" } else { " " };
     let entry = Entry::new(

@@ -2,7 +2,7 @@
 
 use counterpart_model::{Assertion, Bound, Pattern, Type};
 
-use super::decoding::{decode_value, length_limit};
+use super::decoding::{decode_value, length_limit, length_range};
 use crate::context::scope::Scope;
 use crate::custom_types::needs_view;
 use crate::print::literal::{list, string};
@@ -41,8 +41,7 @@ fn variants(assertion: &Assertion, scope: &mut Scope<'_>) -> Vec<String> {
 fn with_rules(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
     let (variant, content) = match assertion {
         Assertion::Contains { items, min, max } => {
-            let min = length_limit(Some(*min), "0");
-            let max = length_limit(*max, "usize::MAX");
+            let [min, max] = length_range(Some(*min), *max);
             return format!(
                 "Contains {{ rules: {}, min: {min}, max: {max} }}",
                 rule_list(items, scope)
@@ -162,7 +161,7 @@ fn length(assertion: &Assertion) -> String {
         Assertion::MaxMembers(limit) => ("MaxProperties", limit),
         _ => return "Never".to_owned(),
     };
-    format!("{variant}({})", length_limit(Some(*limit), "0"))
+    format!("{variant}({})", length_limit(*limit))
 }
 
 fn strings(texts: &[String]) -> String {

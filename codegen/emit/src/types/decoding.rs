@@ -358,10 +358,9 @@ fn decode_text(text: &Text, scope: &mut Scope<'_>) -> Decoding {
     let only_length = text.patterns.is_empty() && !text.trim && text.format.is_none();
     match (limited, only_length) {
         (false, _) => Decoding::new("string", Vec::new()),
-        (true, true) => Decoding::new(
-            "text",
-            vec![length_limit(text.min_length, "0"), length_limit(text.max_length, "usize::MAX")],
-        ),
+        (true, true) => {
+            Decoding::new("text", length_range(text.min_length, text.max_length).into())
+        }
         (true, false) => decode_text_where(text, scope),
     }
 }
@@ -386,11 +385,7 @@ fn decode_text_where(text: &Text, scope: &mut Scope<'_>) -> Decoding {
 /// The limits of a string as a value of the runtime's `Text`, which has room for one pattern.
 pub(crate) fn text_literal(text: &Text, scope: &mut Scope<'_>) -> String {
     let name = scope.decoding_name("counterpart::Text");
-    let mut fields = Vec::new();
-    fields.extend(text.min_length.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
-    fields.extend(
-        text.max_length.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))),
-    );
+    let mut fields = length_fields(text.min_length, text.max_length);
     fields.extend(
         text.patterns.first().map(|pattern| format!("pattern: Some(&{})", scope.pattern(pattern))),
     );
@@ -409,19 +404,25 @@ pub(crate) fn text_literal(text: &Text, scope: &mut Scope<'_>) -> String {
 }
 
 /// A limit of a length, which is a `usize`. More than 32 bits of it count as unlimited.
-pub(crate) fn length_limit(limit: Option<u64>, none: &str) -> String {
-    match limit {
-        Some(limit) if limit >= u64::from(u32::MAX) => "usize::MAX".to_owned(),
-        Some(limit) => integer(limit.into()),
-        None => none.to_owned(),
-    }
+pub(crate) fn length_limit(limit: u64) -> String {
+    if limit >= u64::from(u32::MAX) { "usize::MAX".to_owned() } else { integer(limit.into()) }
+}
+
+/// Both limits of a length. A missing one is `0` or `usize::MAX`.
+pub(crate) fn length_range(min: Option<u64>, max: Option<u64>) -> [String; 2] {
+    [min.unwrap_or(0), max.unwrap_or(u64::MAX)].map(length_limit)
+}
+
+/// The `min` and `max` fields of a struct literal, for the limits that exist.
+fn length_fields(min: Option<u64>, max: Option<u64>) -> Vec<String> {
+    let min = min.map(|min| format!("min: {}", length_limit(min)));
+    let max = max.map(|max| format!("max: {}", length_limit(max)));
+    min.into_iter().chain(max).collect()
 }
 
 fn decode_array(array: &Array, scope: &mut Scope<'_>) -> Decoding {
-    let limits = match (array.unique, array.unique_by.as_slice()) {
-        (false, []) => {
-            vec![length_limit(array.min_items, "0"), length_limit(array.max_items, "usize::MAX")]
-        }
+    let limits: Vec<String> = match (array.unique, array.unique_by.as_slice()) {
+        (false, []) => length_range(array.min_items, array.max_items).into(),
         _ => vec![items_literal(array, scope)],
     };
     let described = limits.len() == 1;
@@ -436,11 +437,7 @@ fn decode_array(array: &Array, scope: &mut Scope<'_>) -> Decoding {
 fn items_literal(array: &Array, scope: &mut Scope<'_>) -> String {
     let items = scope.decoding_name("counterpart::Items");
     let unique = scope.decoding_name("counterpart::Unique");
-    let mut fields = Vec::new();
-    fields.extend(array.min_items.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
-    fields.extend(
-        array.max_items.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))),
-    );
+    let mut fields = length_fields(array.min_items, array.max_items);
     let by: Vec<String> = array.unique_by.iter().map(|member| string(member)).collect();
     fields.push(match by.as_slice() {
         [] => format!("unique: {unique}::Items"),
@@ -468,11 +465,7 @@ fn decode_map(map: &Map, scope: &mut Scope<'_>) -> Decoding {
 /// too.
 fn names_literal(map: &Map, scope: &mut Scope<'_>) -> String {
     let name = scope.decoding_name("counterpart::Names");
-    let mut fields = Vec::new();
-    fields.extend(map.min_members.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
-    fields.extend(
-        map.max_members.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))),
-    );
+    let mut fields = length_fields(map.min_members, map.max_members);
     let keys = map.keys.as_ref().filter(|keys| !keys.is_plain());
     fields.extend(keys.map(|keys| format!("text: &{}", text_literal(keys, scope))));
     format!(

@@ -4,7 +4,7 @@ use counterpart_model::{Additional, Assertion, Definition, Member, Object, OneWa
 
 use super::asserted::asserted;
 use super::building::{self, Settable};
-use super::decoding::{decode_member, decode_omissible_member, decode_rest, length_limit};
+use super::decoding::{decode_member, decode_omissible_member, decode_rest, length_range};
 use super::default::{pinned_value, typed_value};
 use super::limits::{default_value, with_limits};
 use super::named_arguments::{Kind, fields_struct};
@@ -40,8 +40,7 @@ pub(crate) fn declare_object(
         head = format!("{head}, skips({skipped})");
     }
     if object.min_members.is_some() || object.max_members.is_some() {
-        let min = length_limit(object.min_members, "0");
-        let max = length_limit(object.max_members, "usize::MAX");
+        let [min, max] = length_range(object.min_members, object.max_members);
         head = format!("{head}, members({min}, {max})");
     }
     let decode =

@@ -7,7 +7,7 @@ use crate::context::layout::Modules;
 use crate::context::scope::Scope;
 use crate::package::version::version_parameter_docs;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::{list, string};
+use crate::print::literal::{string, string_list};
 use crate::print::{NO_WRAP, Sheet, template};
 
 pub(super) fn print_constructor(
@@ -61,11 +61,11 @@ pub(super) fn print_constructor(
             sheet.line("drop(version);");
         },
         idempotent_requests => if !idempotent.is_empty() {
-            let names = list(idempotent.iter().copied().map(string));
+            let names = string_list(&idempotent);
             sheet.code(format!("let client = client.with_idempotent_requests({names});"));
         },
         secret_properties => if !secrets.is_empty() {
-            let names = list(secrets.iter().copied().map(string));
+            let names = string_list(&secrets);
             sheet.code(format!("let client = client.with_secret_properties({names});"));
         },
     );

@@ -7,7 +7,7 @@ use counterpart_model::{ApiKeyPlace, Contract, Operation, Scheme, SchemeKind};
 use super::names::credential_setter_name;
 use crate::context::scope::Scope;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::{list, string};
+use crate::print::literal::{list, optional_string, string, string_list};
 use crate::print::{Sheet, template};
 
 const TOKEN_SOURCE: &str = "counterpart::client::TokenSource";
@@ -106,16 +106,9 @@ fn flows_expression(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
     let required = required_scopes(scheme, scope.contract);
     let scopes =
         scheme.flows.scopes.iter().map(String::as_str).filter(|name| required.contains(name));
-    let scopes = list(scopes.map(string));
+    let scopes = string_list(scopes);
     let ty = scope.import("counterpart::client::OAuth2Flows");
     format!("{ty} {{ token_url: {token_url}, scopes: {scopes}, refresh_url: {refresh_url} }}")
-}
-
-fn optional_string(text: Option<&str>) -> String {
-    match text.map(string) {
-        Some(literal) => format!("Some({literal})"),
-        None => "None".to_owned(),
-    }
 }
 
 /// Returns an expression like `&[("ListPetsRequest", &["read"])]`.
@@ -127,7 +120,7 @@ fn scopes_table(scheme: &Scheme, contract: &Contract) -> String {
         let scopes: BTreeSet<&str> = operation_scopes(operation, scheme, contract).collect();
         if !scopes.is_empty() {
             let request = string(&operation.names.request);
-            let scopes = list(scopes.into_iter().map(string));
+            let scopes = string_list(scopes);
             rows.push(format!("({request}, {scopes})"));
         }
     }

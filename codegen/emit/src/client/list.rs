@@ -6,7 +6,7 @@ use counterpart_model::{
 
 use crate::context::scope::Scope;
 use crate::operations::{has_named_fields, output};
-use crate::print::literal::{integer, list, string};
+use crate::print::literal::{integer, string, string_list};
 use crate::print::{Sheet, template};
 use crate::types::decoding::decode_value;
 
@@ -233,9 +233,4 @@ fn page_input(input: &PageInput, scope: &mut Scope<'_>) -> String {
 
 fn non_empty_list(names: &[String]) -> Option<String> {
     (!names.is_empty()).then(|| string_list(names))
-}
-
-/// Returns an expression like `&["meta", "next"]`.
-fn string_list(names: &[String]) -> String {
-    list(names.iter().map(|name| string(name)))
 }

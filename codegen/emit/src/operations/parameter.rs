@@ -8,7 +8,7 @@ use crate::context::scope::Scope;
 use crate::custom_types::{Declared, shows_secret};
 use crate::print::declaration::Entry;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::{joined, list, string};
+use crate::print::literal::{joined, list, string, string_list};
 use crate::types::decoding::{decode_value, text_literal};
 use crate::types::limits::{default_value, with_limits};
 use crate::types::{self, named_docs};
@@ -210,7 +210,7 @@ pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
         }
         Kind::Enclosing(level) => format!("{name}::Enclosing({level})"),
         Kind::Words(words) => {
-            format!("{name}::Words({})", list(words.iter().map(|word| string(word))))
+            format!("{name}::Words({})", string_list(words))
         }
         Kind::Either(kinds) => format!("{name}::Either(&[{}])", kind_values(kinds, scope)),
     }

@@ -42,6 +42,16 @@ pub(crate) fn list(items: impl IntoIterator<Item = String>) -> String {
     format!("&[{}]", joined(items))
 }
 
+/// `&["a", "b"]`
+pub(crate) fn string_list(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    list(texts.into_iter().map(|text| string(text.as_ref())))
+}
+
+/// `Some("a")` or `None`
+pub(crate) fn optional_string(text: Option<&str>) -> String {
+    text.map_or_else(|| "None".to_owned(), |text| format!("Some({})", string(text)))
+}
+
 /// Joins items with commas.
 pub(crate) fn joined(items: impl IntoIterator<Item = String>) -> String {
     items.into_iter().join(", ")

@@ -1,11 +1,11 @@
 //! Assertions as values of the runtime's `Assertion`, which evaluates them.
 
-use counterpart_model::{Assertion, Bound, Pattern, Type};
+use counterpart_model::{Assertion, Bound, Literal, Pattern, Type};
 
 use super::decoding::{decode_value, length_limit, length_range};
 use crate::context::scope::Scope;
 use crate::custom_types::needs_view;
-use crate::print::literal::{list, string};
+use crate::print::literal::{list, string, string_list};
 
 /// The rules of a definition. Most assertions of the model are one of the runtime, some are
 /// several.
@@ -131,9 +131,7 @@ fn with_values(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
             ("Types", list(types.iter().map(|ty| format!("{name}::{ty:?}"))))
         }
         Assertion::Const(value) => ("Const", string(&value.to_json())),
-        Assertion::Enum(values) => {
-            ("Enum", list(values.iter().map(|value| string(&value.to_json()))))
-        }
+        Assertion::Enum(values) => ("Enum", string_list(values.iter().map(Literal::to_json))),
         Assertion::Minimum(bound) => return number_limit("Minimum", bound),
         Assertion::Maximum(bound) => return number_limit("Maximum", bound),
         Assertion::MultipleOf(text) => ("MultipleOf", string(text)),
@@ -141,10 +139,10 @@ fn with_values(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
             ("Format", format!("{}::{}", scope.import("counterpart::Format"), format.rust_name()))
         }
         Assertion::UniqueItems => return "UniqueItems".to_owned(),
-        Assertion::UniqueBy(members) => ("UniqueBy", strings(members)),
-        Assertion::Required(members) => ("Required", strings(members)),
+        Assertion::UniqueBy(members) => ("UniqueBy", string_list(members)),
+        Assertion::Required(members) => ("Required", string_list(members)),
         Assertion::DependentRequired(name, others) => {
-            ("DependentRequired", format!("&[({}, {})]", string(name), strings(others)))
+            ("DependentRequired", format!("&[({}, {})]", string(name), string_list(others)))
         }
         other => return length(other),
     };
@@ -162,10 +160,6 @@ fn length(assertion: &Assertion) -> String {
         _ => return "Never".to_owned(),
     };
     format!("{variant}({})", length_limit(*limit))
-}
-
-fn strings(texts: &[String]) -> String {
-    list(texts.iter().map(|text| string(text)))
 }
 
 fn number_limit(variant: &str, bound: &Bound) -> String {

@@ -6,7 +6,7 @@ use counterpart_model::{
 
 use crate::context::scope::{Scope, repr};
 use crate::custom_types::{Form, Own};
-use crate::print::literal::{float, integer, string};
+use crate::print::literal::{float, integer, string, string_list};
 
 /// A method of `Value` and its arguments: `text(1, 64)`, `value`, `array(0, 9, |v| v.i32(1, 5))`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -438,10 +438,9 @@ fn items_literal(array: &Array, scope: &mut Scope<'_>) -> String {
     let items = scope.decoding_name("counterpart::Items");
     let unique = scope.decoding_name("counterpart::Unique");
     let mut fields = length_fields(array.min_items, array.max_items);
-    let by: Vec<String> = array.unique_by.iter().map(|member| string(member)).collect();
-    fields.push(match by.as_slice() {
+    fields.push(match array.unique_by.as_slice() {
         [] => format!("unique: {unique}::Items"),
-        by => format!("unique: {unique}::By(&[{}])", by.join(", ")),
+        by => format!("unique: {unique}::By({})", string_list(by)),
     });
     // `..ANY` would be a warning if there were no other fields.
     let rest = if fields.len() == 3 { String::new() } else { format!(", ..{items}::ANY") };

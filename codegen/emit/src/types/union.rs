@@ -12,7 +12,7 @@ use crate::custom_types::Declared;
 use crate::options::Enums;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::free_name::with_suffix;
-use crate::print::literal::{list, string};
+use crate::print::literal::{list, string, string_list};
 
 /// Declares a union whose variant is chosen by the value of one property.
 pub(crate) fn declare_tagged_union(
@@ -82,8 +82,7 @@ pub(crate) fn declare_untagged_union(
 
 /// `counterpart::Selector::closed("op", &[&["all"], &["any"]])`
 fn selector_literal(selector: &Selector, union: &UntaggedUnion) -> String {
-    let values =
-        list(union.variants.iter().map(|variant| list(variant.tags.iter().map(|tag| string(tag)))));
+    let values = list(union.variants.iter().map(|variant| string_list(&variant.tags)));
     let constructor = if selector.is_closed { "closed" } else { "open" };
     format!("counterpart::Selector::{constructor}({}, {values})", string(&selector.property))
 }

@@ -17,7 +17,7 @@ use crate::context::layout::{Modules, Part};
 use crate::context::scope::Scope;
 use crate::options::File;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::{integer, list, string};
+use crate::print::literal::{integer, list, string, string_list};
 use crate::print::{Sheet, template};
 
 /// A field of a struct literal: its name and its value.
@@ -207,7 +207,7 @@ fn faults(operation: &Operation, tables: &Tables) -> Vec<Field> {
 fn security(operation: &Operation, tables: &Tables) -> String {
     list(operation.security.alternatives.iter().map(|alternative| {
         let scheme = |(id, scopes): &(counterpart_model::SchemeId, Vec<String>)| {
-            format!("({}, {})", tables.scheme(*id), list(scopes.iter().map(|scope| string(scope))))
+            format!("({}, {})", tables.scheme(*id), string_list(scopes))
         };
         list(alternative.schemes.iter().map(scheme))
     }))

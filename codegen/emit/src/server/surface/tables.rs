@@ -16,7 +16,7 @@ use crate::print::Sheet;
 use crate::print::constant::constant_name;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::first_free;
-use crate::print::literal::{integer, list, string};
+use crate::print::literal::{integer, list, optional_string, string};
 
 pub(super) const RESPONSES: &str = "Prepared";
 pub(super) const SCHEMES: &str = "Schemes";
@@ -151,10 +151,6 @@ fn checksum(text: &str) -> u32 {
     (hash >> 16) ^ (hash & 0xffff)
 }
 
-fn optional(value: Option<String>) -> String {
-    value.map_or_else(|| "None".to_owned(), |value| format!("Some({value})"))
-}
-
 fn scheme_value(scheme: &Scheme) -> String {
     let kind = match &scheme.kind {
         SchemeKind::Bearer | SchemeKind::Basic | SchemeKind::MutualTls => {
@@ -169,14 +165,13 @@ fn scheme_value(scheme: &Scheme) -> String {
 }
 
 fn response_value(answer: &PreparedAnswer) -> String {
-    let text = |text: &String| string(text);
     let headers =
         answer.headers.iter().map(|(name, value)| format!("({}, {})", string(name), string(value)));
     format!(
         "PreparedResponse {{ status: {}, code: {}, media_type: {}, members: {}, headers: {} }}",
         answer.status,
-        optional(answer.code.as_ref().map(text)),
-        optional(answer.media_type.as_ref().map(text)),
+        optional_string(answer.code.as_deref()),
+        optional_string(answer.media_type.as_deref()),
         fault_members(&answer.members),
         list(headers),
     )

@@ -73,8 +73,8 @@ pub use extern_types::{BorrowError, Lender, SchemaCrate, SharedTypes, borrow_typ
 pub use inspect::page::page;
 pub use operations::errors::missing_conversions;
 pub use options::{
-    Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
-    Runtime, Sides, Undeclared, header,
+    Acceptance, Enums, Evolution, File, Layout, Membership, Options, Package, Runtime, Sides,
+    Undeclared, header,
 };
 pub use package::manifest::Manifest;
 pub use package::sdk::HANDWRITTEN_MODULE;

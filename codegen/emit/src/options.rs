@@ -154,7 +154,7 @@ pub fn header(command: &str, source: &str) -> String {
 pub struct Evolution {
     /// Published versions other than the current one, oldest first. Each becomes a type in the
     /// module `version`.
-    pub versions: Vec<EarlierVersion>,
+    pub versions: Vec<Version>,
     /// One entry per trait, in the order of the contract's services.
     pub services: Vec<Acceptance>,
     pub clients: Acceptance,
@@ -164,12 +164,8 @@ impl Evolution {
     /// Compares a contract with its published versions, the oldest first. `None` before the first
     /// one.
     pub fn new<C: Versioned>(current: &C, published: &[C]) -> Option<Self> {
-        let earlier = |contract: &C| {
-            let Version { text, rust } = contract.version().clone();
-            EarlierVersion { text, rust }
-        };
-        let mut found =
-            Self { versions: published.iter().map(earlier).collect(), ..Self::default() };
+        let versions = published.iter().map(|contract| contract.version().clone()).collect();
+        let mut found = Self { versions, ..Self::default() };
         for one in evolution(current, published) {
             let notes = one.notes();
             let acceptance = Acceptance {
@@ -183,15 +179,6 @@ impl Evolution {
         }
         (!published.is_empty()).then_some(found)
     }
-}
-
-/// A published version.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct EarlierVersion {
-    /// As in the document: `1.4.0`.
-    pub text: String,
-    /// The type's name: `V1_4_0`.
-    pub rust: String,
 }
 
 /// Earlier versions that code may still name, and the changes since the last one that it may not.

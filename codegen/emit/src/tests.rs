@@ -1,8 +1,8 @@
 //! Whole crates: versions, the root, the manifest, the page; and the same output twice.
 
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Version};
 
-use crate::options::{Acceptance, EarlierVersion, Evolution, File, Options, Sides};
+use crate::options::{Acceptance, Evolution, File, Options, Sides};
 use crate::testing::alike::alike;
 use crate::testing::bundles::bundles;
 use crate::testing::options;
@@ -13,7 +13,7 @@ fn emit(contract: &Contract, options: &Options) -> Vec<File> {
 
 fn file(path: &str) -> String {
     let evolution = Evolution {
-        versions: vec![EarlierVersion { text: "1.3.0".to_owned(), rust: "V1_3_0".to_owned() }],
+        versions: vec![Version { text: "1.3.0".to_owned(), rust: "V1_3_0".to_owned() }],
         services: vec![Acceptance {
             accepted: Vec::new(),
             notes: vec!["PatchBundle: problem code `stale` (409) added".to_owned()],

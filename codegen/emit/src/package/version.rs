@@ -35,10 +35,9 @@ pub(crate) fn print_versions(contract: &Versioned<'_>, evolution: &Evolution, sh
     sheet.open("mod sealed {");
     sheet.line("pub trait Version {}");
     sheet.close("}");
-    let current = (contract.version.text.as_str(), contract.version.rust.as_str());
-    let earlier =
-        evolution.versions.iter().map(|version| (version.text.as_str(), version.rust.as_str()));
-    for (text, rust) in earlier.filter(|(_, rust)| *rust != current.1).chain([current]) {
+    let current = contract.version;
+    let earlier = evolution.versions.iter().filter(|version| version.rust != current.rust);
+    for Version { text, rust } in earlier.chain([current]) {
         print_version(text, rust, sheet);
     }
     let clients = Bound {

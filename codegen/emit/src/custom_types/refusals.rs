@@ -102,10 +102,8 @@ fn irreplaceable(types: &Types, id: TypeId) -> Option<String> {
 
 /// The definition that a type refers to, and those that it is an alias of.
 fn aliases<'t>(types: &'t Types, ty: &Type) -> impl Iterator<Item = TypeId> + use<'t> {
-    let id_of =
-        |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
-    std::iter::successors(id_of(ty), move |id| match &types.get(*id).shape {
-        Shape::Alias(target) => id_of(target),
+    std::iter::successors(ty.definition_id(), move |id| match &types.get(*id).shape {
+        Shape::Alias(target) => target.definition_id(),
         _ => None,
     })
 }

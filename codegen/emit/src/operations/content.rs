@@ -1,8 +1,6 @@
 //! Contents of bodies: the Rust type of a media type, and its declaration.
 
-use counterpart_model::{
-    Content, Definition, Field, FileLength, Kind, Media, RequestBody, Shape, Type, Types,
-};
+use counterpart_model::{Content, Field, FileLength, Kind, Media, RequestBody, Shape, Type, Types};
 
 use super::body_kind::kind_call;
 use super::parameter;
@@ -172,15 +170,11 @@ fn list_call(ty: &Type, scope: &Scope<'_>) -> &'static str {
 /// data as that type would lose it.
 fn describes_whole_events(ty: &Type, types: &Types) -> bool {
     let is_event = |ty: &Type| {
-        let members = types.definition_of(types.behind(ty)).map_or(&[][..], Definition::members);
+        let members = types.members_of(types.behind(ty));
         Content::is_event_wrapper(members.iter().map(|member| member.name.wire.as_str()))
     };
-    let variants = match types.definition_of(ty).map(|definition| &definition.shape) {
-        Some(Shape::Tagged(union)) => &union.variants,
-        Some(Shape::Untagged(union)) => &union.variants,
-        _ => return is_event(ty),
-    };
-    variants.iter().any(|variant| is_event(&variant.ty))
+    let variants = types.definition_of(ty).map_or_default(|definition| definition.shape.variants());
+    if variants.is_empty() { is_event(ty) } else { variants.iter().any(|one| is_event(&one.ty)) }
 }
 
 /// Numbers and booleans are written without quotes.

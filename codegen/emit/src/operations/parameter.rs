@@ -230,13 +230,8 @@ fn object_parts(
     (members, rest)
 }
 
-/// The type without aliases, newtypes and null. It decides how a value is written as text.
-pub(super) fn underlying<'t>(ty: &'t Type, scope: &'t Scope<'_>) -> &'t Type {
-    scope.contract.types.behind(ty)
-}
-
 pub(super) fn is_secret(ty: &Type, scope: &Scope<'_>) -> bool {
-    matches!(underlying(ty, scope), Type::Text(text) if text.secret)
+    matches!(scope.contract.types.behind(ty), Type::Text(text) if text.secret)
         || shows_secret(&scope.contract.types, ty)
 }
 

@@ -91,10 +91,7 @@ fn shape_edges(shape: &Shape) -> Vec<Edge> {
                 add(values, VEC_OR_BTREE_MAP);
             }
         }
-        Shape::Tagged(union) => union.variants.iter().for_each(|variant| add(&variant.ty, 0)),
-        Shape::Untagged(union) => union.variants.iter().for_each(|variant| add(&variant.ty, 0)),
-        Shape::Newtype(ty) | Shape::Alias(ty) => add(ty, 0),
-        Shape::Enum(_) => {}
+        _ => shape.parts().into_iter().for_each(|ty| add(ty, 0)),
     }
     edges
 }

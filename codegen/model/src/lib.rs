@@ -50,6 +50,7 @@ mod policy;
 mod problem;
 mod prune;
 mod raised;
+mod reason_phrase;
 pub mod references;
 mod remainder;
 mod request_types;
@@ -88,6 +89,7 @@ pub use policy::{
 };
 pub use problem::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen};
 pub use raised::{Raised, raised};
+pub use reason_phrase::reason_phrase;
 pub use remainder::{Details, Fingerprint, Remainder, SkippedOperation, UnreadPart};
 pub use security::{Alternative, ApiKeyPlace, Flows, Scheme, SchemeId, SchemeKind, Security};
 pub use types::{

@@ -1,6 +1,9 @@
 //! HTTP statuses as literals and as text.
 
-use counterpart_model::Status;
+use counterpart_model::{Status, reason_phrase};
+
+/// Rare statuses. The runtime has no types for the errors among them.
+const RARE: [u16; 12] = [102, 103, 208, 226, 305, 407, 418, 505, 506, 508, 510, 511];
 
 /// `201`, `"4XX"` or `"default"`
 pub(crate) fn literal(status: Status) -> String {
@@ -30,59 +33,7 @@ pub(crate) fn runtime_type(status: Status) -> Option<String> {
     Some(phrase(number)?.split(' ').map(capitalized).collect())
 }
 
-const PHRASES: &[(u16, &str)] = &[
-    (100, "Continue"),
-    (101, "Switching Protocols"),
-    (200, "OK"),
-    (201, "Created"),
-    (202, "Accepted"),
-    (203, "Non-Authoritative Information"),
-    (204, "No Content"),
-    (205, "Reset Content"),
-    (206, "Partial Content"),
-    (207, "Multi-Status"),
-    (300, "Multiple Choices"),
-    (301, "Moved Permanently"),
-    (302, "Found"),
-    (303, "See Other"),
-    (304, "Not Modified"),
-    (307, "Temporary Redirect"),
-    (308, "Permanent Redirect"),
-    (400, "Bad Request"),
-    (401, "Unauthorized"),
-    (402, "Payment Required"),
-    (403, "Forbidden"),
-    (404, "Not Found"),
-    (405, "Method Not Allowed"),
-    (406, "Not Acceptable"),
-    (408, "Request Timeout"),
-    (409, "Conflict"),
-    (410, "Gone"),
-    (411, "Length Required"),
-    (412, "Precondition Failed"),
-    (413, "Content Too Large"),
-    (414, "URI Too Long"),
-    (415, "Unsupported Media Type"),
-    (416, "Range Not Satisfiable"),
-    (417, "Expectation Failed"),
-    (421, "Misdirected Request"),
-    (422, "Unprocessable Content"),
-    (423, "Locked"),
-    (424, "Failed Dependency"),
-    (425, "Too Early"),
-    (426, "Upgrade Required"),
-    (428, "Precondition Required"),
-    (429, "Too Many Requests"),
-    (431, "Request Header Fields Too Large"),
-    (451, "Unavailable For Legal Reasons"),
-    (500, "Internal Server Error"),
-    (501, "Not Implemented"),
-    (502, "Bad Gateway"),
-    (503, "Service Unavailable"),
-    (504, "Gateway Timeout"),
-    (507, "Insufficient Storage"),
-];
-
+/// The reason phrase, unless generated code only refers to the status by its number.
 pub(crate) fn phrase(number: u16) -> Option<&'static str> {
-    PHRASES.iter().find(|(known, _)| *known == number).map(|(_, phrase)| *phrase)
+    reason_phrase(number).filter(|_| !RARE.contains(&number))
 }

@@ -1,6 +1,6 @@
 //! Parses the keys of `responses`, and derives names from them.
 
-use counterpart_model::Status;
+use counterpart_model::{Status, reason_phrase};
 
 pub(super) fn parse(key: &str) -> Option<Status> {
     if key == "default" {
@@ -27,7 +27,7 @@ pub(super) fn is_error(status: Status) -> Option<bool> {
 pub(super) fn variant(status: Status) -> String {
     let name = match status {
         Status::Exact(status) => {
-            return reason(status).map_or_else(|| format!("Status{status}"), camel);
+            return reason_phrase(status).map_or_else(|| format!("Status{status}"), camel);
         }
         Status::Range(1) => "Informational",
         Status::Range(2) => "Success",
@@ -51,81 +51,6 @@ fn camel(reason: &str) -> String {
             .collect::<String>()
     });
     words.collect()
-}
-
-/// The reason phrase in the IANA registry.
-pub(super) const fn reason(status: u16) -> Option<&'static str> {
-    Some(match status {
-        100 => "Continue",
-        101 => "Switching Protocols",
-        102 => "Processing",
-        103 => "Early Hints",
-        200 => "OK",
-        201 => "Created",
-        202 => "Accepted",
-        203 => "Non-Authoritative Information",
-        204 => "No Content",
-        205 => "Reset Content",
-        206 => "Partial Content",
-        207 => "Multi-Status",
-        208 => "Already Reported",
-        226 => "IM Used",
-        300 => "Multiple Choices",
-        301 => "Moved Permanently",
-        302 => "Found",
-        303 => "See Other",
-        304 => "Not Modified",
-        305 => "Use Proxy",
-        307 => "Temporary Redirect",
-        308 => "Permanent Redirect",
-        _ => return error_reason(status),
-    })
-}
-
-const fn error_reason(status: u16) -> Option<&'static str> {
-    Some(match status {
-        400 => "Bad Request",
-        401 => "Unauthorized",
-        402 => "Payment Required",
-        403 => "Forbidden",
-        404 => "Not Found",
-        405 => "Method Not Allowed",
-        406 => "Not Acceptable",
-        407 => "Proxy Authentication Required",
-        408 => "Request Timeout",
-        409 => "Conflict",
-        410 => "Gone",
-        411 => "Length Required",
-        412 => "Precondition Failed",
-        413 => "Content Too Large",
-        414 => "URI Too Long",
-        415 => "Unsupported Media Type",
-        416 => "Range Not Satisfiable",
-        417 => "Expectation Failed",
-        418 => "I'm a teapot",
-        421 => "Misdirected Request",
-        422 => "Unprocessable Content",
-        423 => "Locked",
-        424 => "Failed Dependency",
-        425 => "Too Early",
-        426 => "Upgrade Required",
-        428 => "Precondition Required",
-        429 => "Too Many Requests",
-        431 => "Request Header Fields Too Large",
-        451 => "Unavailable For Legal Reasons",
-        500 => "Internal Server Error",
-        501 => "Not Implemented",
-        502 => "Bad Gateway",
-        503 => "Service Unavailable",
-        504 => "Gateway Timeout",
-        505 => "HTTP Version Not Supported",
-        506 => "Variant Also Negotiates",
-        507 => "Insufficient Storage",
-        508 => "Loop Detected",
-        510 => "Not Extended",
-        511 => "Network Authentication Required",
-        _ => return None,
-    })
 }
 
 #[cfg(test)]

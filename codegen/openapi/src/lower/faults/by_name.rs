@@ -3,14 +3,13 @@
 //! Most documents describe errors with a few common words, as in
 //! `{ "code": 422, "message": "name is required" }`.
 
-use super::super::status::reason;
 use super::general::letters;
 use super::prepare::{
     Fill, Members, constants, detail_within, form, may_violate, object, takes_sentence,
 };
 use counterpart_model::{
     Array, Bound, FaultSource, Format, Literal, Map, Member, Number, Object, Presence, Text, Type,
-    Types, ViolationForm,
+    Types, ViolationForm, reason_phrase,
 };
 
 /// Names of the property that explains an error, best first.
@@ -136,7 +135,7 @@ pub(super) fn lists_violations(types: &Types, member: &Member) -> bool {
 
 /// The value of a string, which follows from the status.
 fn text(wire: &str, text: &Text, status: u16, presence: &Presence) -> Option<Literal> {
-    let reason = reason(status).unwrap_or("Error");
+    let reason = reason_phrase(status).unwrap_or("Error");
     let value = match wire {
         // as RFC 9457 defines them
         "title" => reason.to_owned(),

@@ -3,8 +3,9 @@
 //!
 //! All words here are in lower case and without separators, and the better ones come first.
 
+use counterpart_model::reason_phrase;
+
 use super::super::problem::naming::word;
-use super::super::status::reason;
 
 const INVALID: &[&str] = &[
     "invalidrequest",
@@ -61,7 +62,7 @@ pub(super) fn rank(status: u16, code: &str) -> Option<Rank> {
     }
 
     let number = status.to_string();
-    let phrase = letters(reason(status).unwrap_or("Error"));
+    let phrase = letters(reason_phrase(status).unwrap_or("Error"));
     let class = if status < 500 { CLIENT_ERROR } else { SERVER_ERROR };
     let mut words =
         [usual, &[number.as_str(), phrase.as_str()], further, class, ANY_ERROR].concat();
@@ -79,7 +80,7 @@ pub(super) fn example(status: u16) -> String {
     match status {
         400 | 422 => "invalid_request".to_owned(),
         401 => "unauthenticated".to_owned(),
-        _ => reason(status).unwrap_or("Error").to_lowercase().replace(' ', "_"),
+        _ => reason_phrase(status).unwrap_or("Error").to_lowercase().replace(' ', "_"),
     }
 }
 

@@ -2,13 +2,12 @@
 //! in advance.
 
 use super::super::media_type::{Family, essence, family};
-use super::super::status::reason;
 use super::super::x_counterpart::Violations;
 use super::by_name::{self, sentence};
 use super::last_resort;
 use counterpart_model::{
     Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource, Name, Object,
-    PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
+    PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm, reason_phrase,
 };
 
 pub(super) const PROBLEM_JSON: &str = "application/problem+json";
@@ -181,7 +180,7 @@ pub(super) fn standard_problem(status: u16) -> Members {
     let text = |text: &str| FaultSource::Literal(Literal::String(text.to_owned()));
     let members = [
         ("type", text("about:blank")),
-        ("title", text(reason(status).unwrap_or("Error"))),
+        ("title", text(reason_phrase(status).unwrap_or("Error"))),
         ("status", FaultSource::Literal(Literal::Integer(status.into()))),
         ("detail", FaultSource::Detail),
         ("instance", FaultSource::Instance),

@@ -79,7 +79,7 @@ impl Reach {
 
     /// `404, 409, stale`
     fn missed(&self) -> String {
-        listed(self.statuses.missed.iter().chain(&self.codes.missed))
+        self.statuses.missed.iter().chain(&self.codes.missed).join(", ")
     }
 }
 
@@ -159,14 +159,10 @@ impl Coverage {
         };
         let mut properties = Vec::from(self.totals().map(total));
         for reach in &self.operations {
-            let reached = listed(reach.statuses.reached.iter().chain(&reach.codes.reached));
+            let reached = reach.statuses.reached.iter().chain(&reach.codes.reached).join(", ");
             properties.push((format!("{} reached", reach.id), reached));
             properties.push((format!("{} not reached", reach.id), reach.missed()));
         }
         properties
     }
-}
-
-fn listed<'n>(names: impl Iterator<Item = &'n String>) -> String {
-    names.map(String::as_str).join(", ")
 }

@@ -7,6 +7,7 @@ use counterpart_model::{
 };
 use counterpart_values::bodies::{Faults, WrongPart, check_json, check_problem};
 use counterpart_values::fault::{Fault, Rule};
+use itertools::Itertools;
 
 use crate::Validator;
 use crate::client::Response;
@@ -226,13 +227,7 @@ fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declare
 
 /// `200, 404 and 5XX`
 fn statuses(declared: &[Declared<'_>]) -> String {
-    let mut names: Vec<String> = Vec::new();
-    for one in declared {
-        let name = one.status.key();
-        if !names.contains(&name) {
-            names.push(name);
-        }
-    }
+    let names: Vec<String> = declared.iter().map(|one| one.status.key()).unique().collect();
     if names.is_empty() { "no responses".to_owned() } else { listed(&names) }
 }
 
@@ -337,9 +332,8 @@ fn check_body(
         Body::Media(media) => {
             let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))
             else {
-                let known: Vec<&str> =
-                    media.iter().map(|media| media.media_type.as_str()).collect();
-                return vec![other_media_type(status, media_type, &known.join(" and "))];
+                let known = media.iter().map(|media| &media.media_type).join(" and ");
+                return vec![other_media_type(status, media_type, &known)];
             };
             check_content(validator, &found.content, &response.body)
         }

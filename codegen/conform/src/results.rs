@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use std::hash::Hash;
 
 use counterpart_diagnostic::render::grouped;
+use itertools::Itertools;
 use serde_json::{Value, json};
 
 use crate::excerpt::Excerpt;
@@ -68,8 +69,16 @@ impl Results {
         self.by_cause().iter().map(Entry::for_people).collect()
     }
 
+    /// One for each id.
     pub(crate) fn differences(&self) -> Vec<Difference> {
-        differences(&self.open)
+        let difference = |first: &Symptom| {
+            Some(Difference {
+                id: first.id.clone()?,
+                operation: first.check.id.clone(),
+                message: first.sentence(),
+            })
+        };
+        self.open.iter().unique_by(|one| &one.id).filter_map(difference).collect()
     }
 
     pub(crate) fn is_stale(&self, id: &str) -> bool {
@@ -85,7 +94,7 @@ impl Results {
             1 => "; 1 cause".to_owned(),
             count => format!("; {count} causes"),
         };
-        match differences(&self.accepted).len() {
+        match self.accepted.iter().flat_map(|one| &one.id).unique().count() {
             0 => causes,
             count => format!("{causes}; {count} accepted"),
         }
@@ -150,8 +159,7 @@ impl<'r> Entry<'r> {
 
     /// Begins with the operation of the example.
     fn operations(&self) -> Vec<&'r str> {
-        let groups = entries(self.all.iter().copied(), |one| &one.check.id);
-        groups.into_iter().map(|group| group.first.check.id.as_str()).collect()
+        self.all.iter().map(|one| one.check.id.as_str()).unique().collect()
     }
 
     /// The check of the example, with the cases of its operation.
@@ -226,7 +234,7 @@ impl<'r> Entry<'r> {
 }
 
 fn differences_as_json<'r>(symptoms: impl IntoIterator<Item = &'r Symptom>) -> Value {
-    let difference = |Entry { first, .. }: Entry<'r>| {
+    let difference = |first: &Symptom| {
         Some(json!({
             "id": first.id.as_ref()?,
             "operation": first.check.id,
@@ -234,19 +242,7 @@ fn differences_as_json<'r>(symptoms: impl IntoIterator<Item = &'r Symptom>) -> V
             "response": first.response.as_ref().map(Excerpt::json),
         }))
     };
-    entries(symptoms, |one| &one.id).into_iter().filter_map(difference).collect()
-}
-
-/// One for each id.
-fn differences<'r>(symptoms: impl IntoIterator<Item = &'r Symptom>) -> Vec<Difference> {
-    let difference = |Entry { first, .. }: Entry<'r>| {
-        Some(Difference {
-            id: first.id.clone()?,
-            operation: first.check.id.clone(),
-            message: first.sentence(),
-        })
-    };
-    entries(symptoms, |one| &one.id).into_iter().filter_map(difference).collect()
+    symptoms.into_iter().unique_by(|one| &one.id).filter_map(difference).collect()
 }
 
 fn entries<'r, K: Eq + Hash>(

@@ -1,7 +1,7 @@
 //! A document with its model. The model decides which values are valid; examples are only in the
 //! document.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::ops::Deref;
 use std::sync::{Mutex, OnceLock};
 
@@ -14,6 +14,7 @@ use counterpart_document::load::{Files, Identity, Node};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, JsonForm, Media, Origin, RequestBody, Type};
 use counterpart_openapi::node_at;
+use itertools::Itertools;
 
 use crate::check::DefinitionRules;
 use crate::gaps::{self, Gap};
@@ -62,10 +63,10 @@ impl Document {
         let sources = &loaded.sources;
         let gaps = gaps::find(&loaded);
         let omissions = gaps::omissions(&gaps, diagnostics, sources);
-        let mut seen = HashSet::new();
         let broken = diagnostics
             .iter()
-            .filter(|found| is_broken_reference(found) && seen.insert(found.message.clone()))
+            .filter(|found| is_broken_reference(found))
+            .unique_by(|found| &found.message)
             .map(|found| BrokenReference {
                 message: found.message.clone(),
                 report: render::text_of(found, sources, Style::Plain),

@@ -1,6 +1,5 @@
 //! Operations that cannot be mocked and other parts that are ignored, with the reasons.
 
-use std::collections::HashSet;
 use std::fmt;
 
 use counterpart_build::{DeclaredOperation, LoadedDocument, UnreadOperation};
@@ -8,6 +7,7 @@ use counterpart_diagnostic::codes::{load, lower, operation};
 use counterpart_diagnostic::render::escape;
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Severity, Sources};
 use counterpart_model::{Operation, Served};
+use itertools::Itertools;
 
 use crate::reply::has_final_response;
 
@@ -74,10 +74,9 @@ pub(crate) fn find(loaded: &LoadedDocument) -> Vec<Gap> {
 pub(crate) fn omissions(gaps: &[Gap], found: &Diagnostics, sources: &Sources) -> Vec<String> {
     let of = |severity| found.iter().filter(move |diagnostic| diagnostic.severity == severity);
     let of_files = [load::UNRELATED_FILE, load::OVERLAY_TARGET, load::OVERLAY_PATH];
-    let mut seen = HashSet::new();
     of(Severity::Skipped)
         .chain(of(Severity::Unsupported).filter(|diagnostic| NOTICEABLE.contains(&diagnostic.code)))
-        .filter(|diagnostic| seen.insert(diagnostic.message.as_str()))
+        .unique_by(|diagnostic| &diagnostic.message)
         .chain(found.iter().filter(|diagnostic| of_files.contains(&diagnostic.code)))
         .map(|diagnostic| with_line(diagnostic, sources))
         .filter(|omission| gaps.iter().all(|gap| gap.reason != *omission))

@@ -1,9 +1,10 @@
 //! What the walks through one list show to be wrong.
 
-use std::collections::BTreeMap;
+use std::collections::HashSet;
 use std::fmt;
 
 use counterpart::client::PageErrorKind;
+use itertools::Itertools;
 use serde_json::Value;
 
 use super::walk::{End, MOST_EMPTY_PAGES, Walk, pointer};
@@ -54,31 +55,30 @@ impl Fault {
     /// The items of another walk that this one lacks. One that was cut short only lacks those
     /// before an item that it has.
     pub(super) fn missing(walk: &Walk, other: &Walk) -> Option<Self> {
-        let own = counts(&walk.items);
-        let is_own = |item: &String| own.contains_key(item.as_str());
+        let own: HashSet<&String> = walk.items.iter().collect();
+        let is_own = |item: &String| own.contains(item);
         let reached = match walk.end {
             End::Cut | End::Unavailable(_) => other.items.iter().rposition(is_own).unwrap_or(0),
             _ => other.items.len(),
         };
         let missing = other.items.iter().take(reached).filter(|item| !is_own(item));
-        let missing: Vec<&String> = missing.collect();
+        let missing: Vec<&String> = missing.unique().collect();
         let first = *missing.first()?;
-        Some(Self::new(walk, Kind::Missing(first.clone()), counts(missing).len()))
+        Some(Self::new(walk, Kind::Missing(first.clone()), missing.len()))
     }
 
     /// The items that this walk has more often than another one. A list may have equal items, so
     /// the other walk must have come as far.
     pub(super) fn repeated(walk: &Walk, other: &Walk) -> Option<Self> {
         let compared = if other.end == End::Complete { usize::MAX } else { other.items.len() };
-        let own = counts(walk.items.iter().take(compared));
-        let others = counts(&other.items);
+        let own = walk.items.iter().take(compared).counts();
+        let others = other.items.iter().counts();
         let is_repeated = |item: &&String| {
-            let item = item.as_str();
-            own.get(item).zip(others.get(item)).is_some_and(|(own, other)| own > other)
+            own.get(*item).zip(others.get(*item)).is_some_and(|(own, other)| own > other)
         };
-        let repeated: Vec<&String> = walk.items.iter().filter(is_repeated).collect();
+        let repeated: Vec<&String> = walk.items.iter().filter(is_repeated).unique().collect();
         let first = *repeated.first()?;
-        Some(Self::new(walk, Kind::Repeated(first.clone()), counts(repeated).len()))
+        Some(Self::new(walk, Kind::Repeated(first.clone()), repeated.len()))
     }
 
     /// The repeated items of a walk whose second page begins the list again. Gitea takes the page 0
@@ -87,7 +87,7 @@ impl Fault {
         let [first, second, ..] = walk.page_lengths[..] else { return None };
         let (first_page, rest) = walk.items.split_at_checked(first)?;
         let second_page = rest.get(..second).filter(|page| first_page.starts_with(page))?;
-        let repeated = counts(&walk.items).into_values().filter(|count| *count > 1).count();
+        let repeated = walk.items.iter().duplicates().count();
         Some(Self::new(walk, Kind::Repeated(second_page.first()?.clone()), repeated))
     }
 
@@ -144,12 +144,4 @@ impl fmt::Display for Fault {
             }
         }
     }
-}
-
-fn counts<'i>(items: impl IntoIterator<Item = &'i String>) -> BTreeMap<&'i str, usize> {
-    let mut counts = BTreeMap::new();
-    for item in items {
-        *counts.entry(item.as_str()).or_default() += 1;
-    }
-    counts
 }

@@ -6,6 +6,7 @@ use counterpart_document::resolve::Resolver;
 use counterpart_model::{
     Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status, Type,
 };
+use itertools::Itertools;
 
 use super::pairing::{Pairing, is_placeholder};
 use crate::document::Document;
@@ -176,7 +177,7 @@ fn acceptable<'o, 'd>(
 
 /// Preferences that can be sent as they are.
 fn choices(offers: &[Offer<'_>]) -> Vec<String> {
-    let mut choices: Vec<String> = Vec::new();
+    let mut choices = Vec::new();
     for offer in offers {
         let selects = |status: &u16| {
             offer.fit(*status).is_some()
@@ -191,13 +192,9 @@ fn choices(offers: &[Offer<'_>]) -> Vec<String> {
         let problem = offer.code().map(|problem| format!("problem={}", quoted(problem)));
         let names = offer.examples.iter().filter_map(|example| example.name);
         let examples = names.map(|name| format!("{code}, example={}", quoted(name)));
-        for choice in [code.clone()].into_iter().chain(problem).chain(examples) {
-            if !choices.contains(&choice) {
-                choices.push(choice);
-            }
-        }
+        choices.extend([code.clone()].into_iter().chain(problem).chain(examples));
     }
-    choices
+    choices.into_iter().unique().collect()
 }
 
 impl<'d> Offer<'d> {

@@ -8,7 +8,6 @@
 //! a server that adds a second item may have replaced an unknown number with its own.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
-use std::hash::Hash;
 
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_secret, stem};
@@ -66,13 +65,13 @@ impl Keys {
     pub(crate) fn note_list(&mut self, listing: &Listing<'_>) {
         let all = columns(listing.items);
         let repeated: Vec<&Column> =
-            all.values().filter(|one| !is_distinct(one.values())).collect();
+            all.values().filter(|one| !one.values().all_unique()).collect();
         let mut existing = columns(listing.existing);
 
         for (place, column) in &all {
             let is_number = column.values().all(|text| text.parse::<f64>().is_ok());
             // In a key of two parts, such as a row and a seat, a new number makes the pair new.
-            let is_key = is_distinct(column.values())
+            let is_key = column.values().all_unique()
                 || (is_number && repeated.iter().any(|other| are_pairs_distinct(column, other)));
 
             let name = stem(place.rsplit('/').next().unwrap_or_default());
@@ -129,7 +128,7 @@ pub(crate) fn distinct_properties(items: &[&Value]) -> Vec<String> {
     properties.retain(|(name, value)| {
         (value.is_number() || value.is_string())
             && !is_secret(name)
-            && is_distinct(items.iter().map(|item| item.get(name).and_then(scalar)))
+            && items.iter().map(|item| item.get(name).and_then(scalar)).all_unique()
     });
     properties.sort_by_key(|(_, value)| !value.is_number());
     properties.into_iter().map(|(name, _)| name.clone()).collect()
@@ -140,9 +139,8 @@ type Column = BTreeMap<usize, String>;
 
 /// The strings and numbers of some items by their places. An item that is listed twice counts once.
 fn columns(items: &[&Value]) -> HashMap<String, Column> {
-    let mut seen = HashSet::new();
     let mut columns = HashMap::<String, Column>::new();
-    for (index, item) in items.iter().filter(|item| seen.insert(**item)).enumerate() {
+    for (index, item) in items.iter().unique().enumerate() {
         for field in fields_in(item) {
             let text = field.text();
             if !field.value.is_boolean() && !field.place.is_empty() && !text.is_empty() {
@@ -154,11 +152,7 @@ fn columns(items: &[&Value]) -> HashMap<String, Column> {
 }
 
 fn are_pairs_distinct(first: &Column, second: &Column) -> bool {
-    is_distinct(first.iter().map(|(index, text)| (text, second.get(index))))
-}
-
-fn is_distinct<T: Hash + Eq>(mut values: impl Iterator<Item = T>) -> bool {
-    values.all_unique()
+    first.iter().map(|(index, text)| (text, second.get(index))).all_unique()
 }
 
 fn parent_ids(address: &Address) -> Option<&[String]> {

@@ -10,12 +10,12 @@ use counterpart_model::Method;
 use counterpart_values::json::scalar;
 use counterpart_values::names::stem;
 use counterpart_values::resources::{Address, Identity, ItemPath, resource_in, serial_number};
+use itertools::Itertools;
 use serde_json::Value;
 
 use super::{Learner, last_id};
 use crate::campaign::knowledge::keys::distinct_properties;
 use crate::provenance::is_unguessable;
-use crate::resources::Candidate;
 use crate::success::Success;
 
 /// How many addresses are read when searching for one resource.
@@ -88,13 +88,9 @@ impl<'c> Learner<'_, 'c> {
         let Unlocated { path, identity, parents } = *unlocated;
         let candidates = self.known.resources.candidates(path, identity, parents);
         let has_key = self.known.resources.has_key(path);
-        let mut addresses: Vec<Address> = guess.iter().filter(|_| !has_key).cloned().collect();
-
-        for Candidate { address, .. } in &candidates {
-            if !addresses.contains(address) {
-                addresses.push(address.clone());
-            }
-        }
+        let by_key = candidates.iter().map(|one| &one.address);
+        let mut addresses: Vec<Address> =
+            guess.iter().filter(|_| !has_key).chain(by_key).unique().cloned().collect();
 
         if addresses.len() == 1 && (has_key || guess.is_some()) {
             return addresses.pop();

@@ -1,6 +1,7 @@
 //! How a lenient server may interpret a request, besides the way it was meant.
 
 use counterpart_values::json::scalar;
+use itertools::Itertools;
 use serde_json::Value;
 
 use crate::campaign::probe::{Edit, Probe};
@@ -40,13 +41,7 @@ pub(super) fn readings(value: &Value) -> Vec<String> {
         }
     }
 
-    let mut distinct = Vec::new();
-    for reading in readings {
-        if !reading.is_empty() && !distinct.contains(&reading) {
-            distinct.push(reading);
-        }
-    }
-    distinct
+    readings.into_iter().filter(|reading| !reading.is_empty()).unique().collect()
 }
 
 /// The versions of a request that a server may act on. If it can't read the body, it may carry on

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use counterpart_model::{
-    Content, Contract, Member, Method, Operation, PathPart, Shape, Status, Type,
+    Contract, Media, Member, Method, Operation, PathPart, Shape, Status, Type,
 };
 
 use super::address::percent_decoded;
@@ -139,7 +139,7 @@ pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
 /// The type of the first JSON body among the successful responses.
 pub fn json_response(operation: &Operation) -> Option<&Type> {
     let mut media = operation.responses.iter().flat_map(|response| &response.media);
-    media.find_map(|media| if let Content::Json(ty) = &media.content { Some(ty) } else { None })
+    media.find_map(Media::json)
 }
 
 /// The path of an operation in the form of [`ItemPath::template`].

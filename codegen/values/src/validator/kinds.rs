@@ -75,8 +75,7 @@ impl<'t> Search<'_, 't> {
         let object = self.object(ty);
         for (name, part) in value.as_object().into_iter().flatten() {
             let pointer = format!("{pointer}{}", step(name));
-            let mut members = object.into_iter().flat_map(|object| &object.members);
-            has_fault |= match (members.find(|member| member.name.wire == *name), ty) {
+            has_fault |= match (object.and_then(|object| object.member(name)), ty) {
                 (Some(member), _) => self.visit_member(member, part, &pointer),
                 (None, Type::Map(map)) => self.visit(&map.values, part, &pointer),
                 (None, _) => {

@@ -76,15 +76,11 @@ pub(super) fn replaced(whole: &Value, keys: &[Key], part: Value) -> Option<Value
 
 impl Alternative {
     pub(super) fn object<'t>(&self, types: &'t Types) -> Option<&'t Object> {
-        if let Shape::Object(object) = self.shape(types)? { Some(object) } else { None }
+        self.shape(types)?.object()
     }
 
     pub(super) fn shape<'t>(&self, types: &'t Types) -> Option<&'t Shape> {
-        if let Type::Named(id) | Type::Boxed(id) = self.ty {
-            Some(&types.get(id).shape)
-        } else {
-            None
-        }
+        Some(&types.definition_of(&self.ty)?.shape)
     }
 
     pub(super) fn assertions<'t>(&self, types: &'t Types) -> impl Iterator<Item = &'t Assertion> {
@@ -176,9 +172,7 @@ impl Alternative {
     }
 
     fn entered(mut self) -> Self {
-        if let Type::Named(id) | Type::Boxed(id) = self.ty {
-            self.definitions.push(id);
-        }
+        self.definitions.extend(self.ty.definition_id());
         self
     }
 }

@@ -77,11 +77,11 @@ pub(super) fn pairs<'a>(
     let mut pairs: Vec<Pair<'_>> =
         new.parameters.iter().map(|found| place(parameter(old, new, found))).collect();
     pairs.retain(|pair| is_wanted(&pair.part));
-    let old_media = old.body.as_ref().map_or(&[][..], |body| &body.media);
     let [was_required, is_required] =
         [old, new].map(|side| side.body.as_ref().is_some_and(|body| body.required));
     for media in new.request_media() {
-        let before = old_media
+        let before = old
+            .request_media()
             .iter()
             .find(|before| before.media_type.eq_ignore_ascii_case(&media.media_type));
         let part = Part::Body(media.media_type.clone());

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::scalar::{exact_order, key, maximum, minimum, multiple, one_of, within};
 use super::union::{Members, alternatives};
 use super::{Checked, Validator, each, unique, unique_by};
-use crate::fault::{Fault, Rule, Unit};
+use crate::fault::{Fault, Rule, Unit, type_of};
 
 /// Properties and items that were evaluated, as the `unevaluated…` keywords define it.
 #[derive(Debug, Clone, Default)]
@@ -21,15 +21,6 @@ impl Seen {
     fn add(&mut self, other: Self) {
         self.members.extend(other.members);
         self.items.extend(other.items);
-    }
-}
-
-impl FromIterator<Seen> for Seen {
-    fn from_iter<I: IntoIterator<Item = Self>>(all: I) -> Self {
-        all.into_iter().fold(Self::default(), |mut seen, other| {
-            seen.add(other);
-            seen
-        })
     }
 }
 
@@ -73,7 +64,10 @@ impl Validator<'_> {
             Assertion::OneOf(lists) => self.choice(lists, value, UnionRule::OneOf),
             Assertion::If { condition, then, otherwise } => match self.assertions(condition, value)
             {
-                Ok(seen) => Ok([seen, self.assertions(then, value)?].into_iter().collect()),
+                Ok(mut seen) => {
+                    seen.add(self.assertions(then, value)?);
+                    Ok(seen)
+                }
                 Err(_) => self.assertions(otherwise, value),
             },
             _ => match value {
@@ -88,7 +82,11 @@ impl Validator<'_> {
 
     fn choice(&self, lists: &[Vec<Assertion>], value: &Value, rule: UnionRule) -> Checked<Seen> {
         let checked = lists.iter().map(|list| self.assertions(list, value)).collect();
-        Ok(alternatives(checked, rule)?.into_iter().collect())
+        let mut seen = Seen::default();
+        for accepted in alternatives(checked, rule)? {
+            seen.add(accepted);
+        }
+        Ok(seen)
     }
 
     fn text_assertion(&self, assertion: &Assertion, text: &str) -> Checked {
@@ -230,14 +228,7 @@ fn number_assertion(assertion: &Assertion, value: &Value) -> Checked {
 }
 
 fn check_types(types: &[JsonType], value: &Value) -> Checked {
-    let is_type = |ty: &JsonType| match ty {
-        JsonType::Null => value.is_null(),
-        JsonType::Boolean => value.is_boolean(),
-        JsonType::Integer => value.as_f64().is_some_and(|number| number.fract() == 0.0),
-        JsonType::Number => value.is_number(),
-        JsonType::String => value.is_string(),
-        JsonType::Array => value.is_array(),
-        JsonType::Object => value.is_object(),
-    };
+    let is_whole = value.as_f64().is_some_and(|number| number.fract() == 0.0);
+    let is_type = |ty: &JsonType| *ty == type_of(value) || (*ty == JsonType::Integer && is_whole);
     if types.iter().any(is_type) { Ok(()) } else { Err(Fault::wrong_type(types, value)) }
 }

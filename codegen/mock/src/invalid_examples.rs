@@ -7,8 +7,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
-    Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type,
-    Types,
+    Content, Contract, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type, Types,
 };
 use counterpart_openapi::node_at;
 use counterpart_values::resources::percent_decoded;
@@ -57,10 +56,8 @@ impl<'d> Search<'_, 'd> {
         for (id, definition) in contract.types.iter() {
             self.schema(self.node(&definition.origin), &Type::Named(id));
 
-            if let Shape::Object(object) = &definition.shape {
-                for member in &object.members {
-                    self.schema(self.node(&member.origin), &member.ty);
-                }
+            for member in definition.members() {
+                self.schema(self.node(&member.origin), &member.ty);
             }
         }
     }
@@ -77,9 +74,7 @@ impl<'d> Search<'_, 'd> {
             self.bodies(&response.origin, &response.media, Side::Response);
         }
         for case in &operation.errors {
-            if let ErrorKind::Codeless { media, .. } = &case.kind {
-                self.bodies(&case.origin, media, Side::Response);
-            }
+            self.bodies(&case.origin, case.kind.media(), Side::Response);
         }
     }
 

@@ -87,7 +87,7 @@ async fn drain<T>(stream: impl Stream<Item = Result<T, BodyError>>) -> Result<()
 
 fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
     let visit = Visit::current();
-    let media = &visit.operation()?.body.as_ref()?.media;
+    let media = visit.operation()?.request_media();
     let (index, media) = media.iter().enumerate().find(|_| reader.is_next_variant())?;
     let types = &visit.document.contract.types;
     let keep = |value: Option<serde_json::Value>| {
@@ -121,7 +121,7 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
 
 fn read_parts(reader: &mut Reader<'_>) -> Option<serde_json::Value> {
     let visit = Visit::current();
-    let media = visit.operation()?.body.as_ref()?.media.get(MEDIA.get())?;
+    let media = visit.operation()?.request_media().get(MEDIA.get())?;
     let Content::Multipart(parts) = &media.content else { return None };
     Some(
         parts

@@ -4,7 +4,7 @@
 //! the type, each of which has its own place as its content. The outline of a page is
 //! `{"total": "total", "result": {"pets": ["result", "pets"]}}`.
 
-use counterpart_model::{Content, Media, Operation, PropertyPath, Status, Type, Types};
+use counterpart_model::{Media, Operation, PropertyPath, Status, Type, Types};
 use counterpart_values::names::stem;
 use counterpart_values::resources::{Identifier, Identity, ItemPath, id_in, lists_in, resource_in};
 use serde_json::Value;
@@ -77,11 +77,9 @@ pub(super) fn is_same(types: &Types, one: &Type, other: &Type) -> bool {
 }
 
 /// JSON is preferred, as it is for the response.
-fn value_type<'m>(media: impl Iterator<Item = &'m Media> + Clone) -> Option<&'m Type> {
-    let is_stream =
-        |media: &&Media| matches!(media.content, Content::EventStream(_) | Content::JsonLines(_));
+fn value_type<'m>(mut media: impl Iterator<Item = &'m Media> + Clone) -> Option<&'m Type> {
     let json = media.clone().find_map(Media::json);
-    json.or_else(|| media.filter(|one| !is_stream(one)).find_map(|one| one.content.value_type()))
+    json.or_else(|| media.find_map(|one| one.content.single_type()))
 }
 
 fn outline(types: &Types, ty: &Type, place: &[&str]) -> Value {

@@ -29,7 +29,7 @@ impl<'d> Request<'_, 'd> {
         let Some(body) = &self.sent.body else {
             return Input { value: self.query_values(kind), ty: None };
         };
-        let media = self.operation.body.as_ref().and_then(|own| own.media.get(body.media));
+        let media = self.operation.request_media().get(body.media);
         let Some(ty) = media.and_then(|media| media.content.value_type()) else {
             return Input { value: body.value.clone(), ty: None };
         };
@@ -44,9 +44,9 @@ impl<'d> Request<'_, 'd> {
 
     /// A resource after the changes in the request.
     pub(super) fn patched(&self, kind: &Kind, mut resource: Value) -> Result<Value, Refusal> {
-        let media = self.operation.body.as_ref().zip(self.sent.body.as_ref());
-        if let Some((declared, sent)) = media
-            && declared.media.get(sent.media).is_some_and(|one| one.media_type == JSON_PATCH)
+        let media = self.operation.request_media();
+        if let Some(sent) = &self.sent.body
+            && media.get(sent.media).is_some_and(|one| one.media_type == JSON_PATCH)
             && sent.value.is_array()
         {
             return apply_json_patch(resource, &sent.value).map_err(|reason| {

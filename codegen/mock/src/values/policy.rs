@@ -1,13 +1,11 @@
 //! The choices for objects, arrays and unions.
 
-use counterpart_model::{
-    Array, Enum, Format, Literal, Map, Member, Shape, Type, TypeId, UnionVariant,
-};
+use counterpart_model::{Array, Enum, Format, Literal, Map, Member, Type, TypeId, UnionVariant};
 use counterpart_values::Validator;
 use counterpart_values::build::{Policy, Step, walk};
 use counterpart_values::json::{literal, property};
 
-use super::{Composer, Examples, MAX_STEPS, Part, Source, definition_of, examples};
+use super::{Composer, Examples, MAX_STEPS, Part, Source, examples};
 
 impl<'d> Policy<'d> for Composer<'_, 'd> {
     type Source = Source<'d>;
@@ -158,8 +156,7 @@ impl Composer<'_, '_> {
         if variant.tags.iter().any(|own| Some(own.as_str()) == tag) {
             return usize::MAX;
         }
-        let shape = definition_of(ty).map(|id| &self.types().get(id).shape);
-        let Some(Shape::Object(object)) = shape else { return 0 };
-        object.members.iter().filter(|member| property(hints, &member.name.wire).is_some()).count()
+        let members = self.types().members_of(ty).iter();
+        members.filter(|member| property(hints, &member.name.wire).is_some()).count()
     }
 }

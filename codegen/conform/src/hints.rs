@@ -4,10 +4,10 @@ use std::collections::{HashMap, HashSet};
 
 use counterpart_build::UnreadOperation;
 use counterpart_core::media_type::lowercase_essence;
-use counterpart_diagnostic::{Diagnostics, Span};
+use counterpart_diagnostic::Span;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::{Contract, Member, Node as ModelNode, Operation, Origin, Shape, TypeId};
+use counterpart_model::{Contract, Member, Node as ModelNode, Operation, Origin, TypeId};
 use counterpart_openapi::node_at;
 use counterpart_values::json::constant;
 use counterpart_values::numerals::is_number_format;
@@ -59,16 +59,11 @@ impl Hints {
                 else {
                     continue;
                 };
-                let media = node
-                    .get("content")
-                    .into_iter()
-                    .flat_map(Node::members)
-                    .map(|media| media.value);
-                let holders = [node].into_iter().chain(media);
+                let holders = [node].into_iter().chain(node.values_of("content"));
                 let examples = holders.flat_map(|holder| reader.examples(holder));
                 hints.examples.insert(origin.span, examples.collect());
 
-                if let Some(name) = node.get("name").and_then(Node::as_str)
+                if let Some(name) = node.get_str("name")
                     && node.get("schema").is_some_and(|schema| reader.is_numeral(schema))
                 {
                     hints.numerals.insert((operation.origin.span, name.to_owned()));
@@ -95,8 +90,7 @@ impl Hints {
         for (id, definition) in
             contract.types.iter().filter(|(_, definition)| definition.direction.request)
         {
-            let Shape::Object(object) = &definition.shape else { continue };
-            for Member { name, origin, .. } in &object.members {
+            for Member { name, origin, .. } in definition.members() {
                 let node = node_at(resolver.workspace(), origin);
                 if node.is_some_and(|node| reader.is_numeral(node)) {
                     numerals.entry(id).or_default().push(&name.wire);
@@ -156,12 +150,12 @@ struct Reader<'r, 'w> {
 impl<'w> Reader<'_, 'w> {
     /// Broken references were reported when the contract was read.
     fn follow(&self, node: Node<'w>) -> Option<Node<'w>> {
-        Some(self.resolver.follow(node, Position::Object, &mut Diagnostics::default())?.node)
+        Some(self.resolver.follow_silently(node, Position::Object)?.node)
     }
 
     /// A schema, and the one to which it refers.
     fn schemas(&self, node: Node<'w>) -> Vec<Node<'w>> {
-        let target = self.resolver.follow(node, Position::Schema, &mut Diagnostics::default());
+        let target = self.resolver.follow_silently(node, Position::Schema);
         [node]
             .into_iter()
             .chain(target.map(|target| target.node).filter(|target| *target != node))
@@ -191,7 +185,7 @@ impl<'w> Reader<'_, 'w> {
 
     fn is_read_only(&self, schema: Node<'w>) -> bool {
         let mut conjuncts = self.conjuncts(schema).into_iter();
-        conjuncts.any(|one| one.get("readOnly").and_then(Node::as_bool) == Some(true))
+        conjuncts.any(|one| one.is_true("readOnly"))
     }
 
     fn is_numeral(&self, schema: Node<'w>) -> bool {
@@ -214,16 +208,16 @@ impl<'w> Reader<'_, 'w> {
             let media_type = lowercase_essence(media.name);
             let schema = media.value.get("schema").filter(|_| media_type.starts_with("multipart/"));
             let conjuncts = schema.into_iter().flat_map(|schema| self.conjuncts(schema));
-            let properties = conjuncts.filter_map(|one| one.get("properties"));
-            parts.extend(properties.flat_map(Node::members).map(|one| (one.name, one.value)));
+            let properties = conjuncts.flat_map(|one| one.members_of("properties"));
+            parts.extend(properties.map(|one| (one.name, one.value)));
         }
         parts
     }
 
     /// The examples of a parameter or a media type, and then those of its schema.
     fn examples(&self, holder: Node<'w>) -> Vec<Value> {
-        let named = holder.get("examples").into_iter().flat_map(Node::members);
-        let named = named.filter_map(|example| self.follow(example.value)?.get("value"));
+        let named =
+            holder.values_of("examples").filter_map(|example| self.follow(example)?.get("value"));
         let schemas = holder.get("schema").map_or_default(|schema| self.schemas(schema));
         let direct = holder.get("example").into_iter().chain(named).map(json);
         direct.chain(schemas.into_iter().flat_map(schema_examples)).collect()
@@ -233,22 +227,18 @@ impl<'w> Reader<'_, 'w> {
         let responses = operation.responses.iter().filter_map(|response| {
             self.follow(node_at(self.resolver.workspace(), &response.origin)?)
         });
-        let links = responses.filter_map(|response| response.get("links")).flat_map(Node::members);
-        links.filter_map(|link| self.link(source, self.follow(link.value)?)).collect()
+        let links = responses.flat_map(|response| response.values_of("links"));
+        links.filter_map(|link| self.link(source, self.follow(link)?)).collect()
     }
 
     fn link(&self, source: OperationIndex, link: Node<'w>) -> Option<Link> {
-        let text = |name: &str| link.get(name).and_then(Node::as_str);
-        let pointer = text("operationRef").and_then(|reference| reference.split_once('#'));
+        let pointer = link.get_str("operationRef").and_then(|reference| reference.split_once('#'));
         let pointer = pointer.map(|(_, pointer)| percent_decoded(pointer));
         let (target, _) = indexed(self.contract).find(|(_, operation)| {
-            text("operationId") == Some(&operation.names.wire)
+            link.get_str("operationId") == Some(&operation.names.wire)
                 || pointer.as_ref() == Some(&operation.origin.pointer)
         })?;
-        let members = ["parameters", "requestBody"]
-            .into_iter()
-            .filter_map(|name| link.get(name))
-            .flat_map(Node::members);
+        let members = link.members_of("parameters").chain(link.members_of("requestBody"));
         let values = members.map(|member| {
             let places = ["path.", "query.", "header.", "cookie."];
             let name = places
@@ -262,8 +252,7 @@ impl<'w> Reader<'_, 'w> {
 }
 
 fn schema_examples(schema: Node<'_>) -> Vec<Value> {
-    let listed = schema.get("examples").into_iter().flat_map(Node::items);
-    schema.get("example").into_iter().chain(listed).map(json).collect()
+    schema.get("example").into_iter().chain(schema.items_of("examples")).map(json).collect()
 }
 
 fn json(node: Node<'_>) -> Value {

@@ -136,7 +136,7 @@ impl<'d> Search<'_, 'd> {
     /// The example of a schema may show a request or a response.
     fn schema(&mut self, schema: Option<Node<'d>>, ty: &Type) {
         let Some(schema) = schema else { return };
-        let listed = schema.get("examples").into_iter().flat_map(Node::items);
+        let listed = schema.items_of("examples");
 
         // The model allows `null` where a definition is used, and not in the definition.
         for example in schema.get("example").into_iter().chain(listed) {

@@ -43,10 +43,6 @@ fn is_only_reference(source: &Source<'_>, schema: Node<'_>) -> bool {
     source.dialect != Dialect::V3_1 && schema.get("$ref").is_some()
 }
 
-pub(super) fn is_true(schema: Node<'_>, keyword: &str) -> bool {
-    schema.get(keyword).and_then(Node::as_bool) == Some(true)
-}
-
 pub(super) fn property<'w>(parts: &[Node<'w>], name: &str) -> Vec<Node<'w>> {
     let of_part = |part: &Node<'w>| {
         let additional =
@@ -58,7 +54,7 @@ pub(super) fn property<'w>(parts: &[Node<'w>], name: &str) -> Vec<Node<'w>> {
 
 /// The properties that any of the parts declares.
 pub(super) fn declared<'w>(parts: &[Node<'w>]) -> impl Iterator<Item = Member<'w>> {
-    parts.iter().filter_map(|part| part.get("properties")).flat_map(Node::members)
+    parts.iter().flat_map(|part| part.members_of("properties"))
 }
 
 /// Returns true for an object that declares some of these properties.
@@ -132,7 +128,7 @@ pub(super) fn extends<'w>(source: &Source<'w>, child: Node<'w>, parent: Node<'w>
 }
 
 fn could_describe(schema: Node<'_>, value: &Value) -> bool {
-    let mut properties = schema.get("properties").into_iter().flat_map(Node::members);
+    let mut properties = schema.members_of("properties");
     let has_constants = properties.all(|property| {
         let only = property
             .value
@@ -180,7 +176,7 @@ pub(super) fn refuses_null<'w>(source: &Source<'w>, schema: Node<'w>) -> bool {
 }
 
 fn refuses_null_within<'w>(source: &Source<'w>, schema: Node<'w>, nesting: usize) -> bool {
-    if nesting == 0 || (source.dialect == Dialect::Swagger && is_true(schema, "x-nullable")) {
+    if nesting == 0 || (source.dialect == Dialect::Swagger && schema.is_true("x-nullable")) {
         return false;
     }
     let refuses = |inner: Node<'w>| refuses_null_within(source, inner, nesting - 1);
@@ -189,8 +185,8 @@ fn refuses_null_within<'w>(source: &Source<'w>, schema: Node<'w>, nesting: usize
     }
     let parts = items(schema, "allOf");
     let variants = variants(schema);
-    let is_nullable = is_true(schema, "nullable")
-        || parts.iter().any(|part| part.len() == 1 && is_true(*part, "nullable"));
+    let is_nullable = schema.is_true("nullable")
+        || parts.iter().any(|part| part.len() == 1 && part.is_true("nullable"));
     // Generated code has a struct for properties even without `type`.
     let is_struct = schema.get("type").is_none() && schema.get("properties").is_some();
     !is_nullable

@@ -104,7 +104,7 @@ fn declare<'w>(source: &Source<'w>, entry: Node<'w>, labels: &Labels, actions: &
         return;
     }
 
-    let declared = shared.get("content").into_iter().flat_map(Node::members);
+    let declared = shared.members_of("content");
     let mut declared: Vec<_> = declared.map(|media| (media.name, literal(media.value))).collect();
     let with_schema = |schema| object([("schema", schema)]);
     if let Some(schema) = swagger_schema(shared) {

@@ -17,7 +17,7 @@ use super::Observation;
 use super::action::{Actions, object, text};
 use super::error_schemas::{ErrorSchemas, Occurrence, reason_phrase};
 use super::shape::Shape;
-use super::source::{Dialect, Source, items, response, swagger_schema};
+use super::source::{Dialect, Source, response, swagger_schema};
 use crate::client::Response;
 use crate::listing::listed;
 use crate::response::{compare, declares_media_type, has_body};
@@ -370,11 +370,8 @@ pub(super) fn used_for_success(source: &Source<'_>) -> BTreeSet<Identity> {
 /// of the conversion.
 fn produces(source: &Source<'_>, operation: Node<'_>, media_type: &str, shape: &Shape) -> bool {
     let holder = if operation.get("produces").is_some() { operation } else { source.root() };
-    let declared: Vec<String> = items(holder, "produces")
-        .into_iter()
-        .filter_map(Node::as_str)
-        .map(lowercase_essence)
-        .collect();
+    let declared: Vec<String> =
+        holder.items_of("produces").filter_map(Node::as_str).map(lowercase_essence).collect();
     let is_for_files = |name: &String| {
         !["json", "xml", "yaml", "protobuf", "msgpack", "cbor"]
             .iter()

@@ -102,13 +102,12 @@ impl<'w> Source<'w> {
 
     /// The object at the end of all references.
     pub(super) fn follow(&self, node: Node<'w>) -> Option<Node<'w>> {
-        Some(self.resolver.follow(node, Position::Object, &mut Diagnostics::default())?.node)
+        Some(self.resolver.follow_silently(node, Position::Object)?.node)
     }
 
     /// The schema to which this one refers directly.
     pub(super) fn step(&self, schema: Node<'w>) -> Option<Node<'w>> {
-        let resolved =
-            self.resolver.follow(schema, Position::Schema, &mut Diagnostics::default())?;
+        let resolved = self.resolver.follow_silently(schema, Position::Schema)?;
         resolved.is_reference().then(|| resolved.direct_target())
     }
 
@@ -132,19 +131,13 @@ impl<'w> Source<'w> {
 /// The entry of an operation's `responses` for a status such as `404` or `4XX`. It may be a
 /// reference.
 pub(super) fn response<'w>(operation: Node<'w>, status: &str) -> Option<Node<'w>> {
-    Some(
-        operation
-            .get("responses")?
-            .members()
-            .find(|entry| entry.name.eq_ignore_ascii_case(status))?
-            .value,
-    )
+    let mut entries = operation.members_of("responses");
+    Some(entries.find(|entry| entry.name.eq_ignore_ascii_case(status))?.value)
 }
 
 /// The schema of a response for a media type.
 pub(super) fn schema<'w>(response: Node<'w>, media_type: &str) -> Option<Node<'w>> {
-    let mut content = response.get("content").into_iter().flat_map(Node::members);
-    match content.find(|media| is_in_range(media_type, media.name)) {
+    match response.members_of("content").find(|media| is_in_range(media_type, media.name)) {
         Some(media) => media.value.get("schema"),
         None => swagger_schema(response),
     }
@@ -159,11 +152,10 @@ pub(super) fn swagger_schema(response: Node<'_>) -> Option<Node<'_>> {
 
 /// Returns true if a value is `outer`, or is written inside it.
 pub(super) fn is_within(node: Node<'_>, outer: Node<'_>) -> bool {
-    let mut around = std::iter::successors(Some(node), |inner| inner.parent());
-    around.any(|one| one.identity() == outer.identity())
+    node.ancestors().any(|one| one.identity() == outer.identity())
 }
 
 /// The items of a keyword such as `allOf`.
 pub(super) fn items<'w>(node: Node<'w>, keyword: &str) -> Vec<Node<'w>> {
-    node.get(keyword).into_iter().flat_map(Node::items).collect()
+    node.items_of(keyword).collect()
 }

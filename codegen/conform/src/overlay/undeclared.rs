@@ -40,7 +40,7 @@ pub(super) fn holder<'w>(
 
     let has_properties = |schemas: &[Node<'w>]| declared(schemas).next().is_some();
     own.into_iter().find(|part| {
-        let parents = items(*part, "allOf").into_iter();
+        let parents = part.items_of("allOf");
         let structs = parents.filter(|one| has_properties(&flatten(source, &[*one], None)));
         has_properties(&[*part]) || structs.count() > 1
     })

@@ -78,9 +78,8 @@ impl Unions {
                 continue;
             }
 
-            let mut around = std::iter::successors(Some(schema), |node| node.parent());
             let is_shared = schema.key() != Some("schema")
-                || around.any(|node| of_success.contains(&node.identity()));
+                || schema.ancestors().any(|node| of_success.contains(&node.identity()));
             let place = source.place(schema);
             if is_shared {
                 actions.omit(&difference, &format!("`{place}` is shared with other responses"));

@@ -7,7 +7,7 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::Node;
 use counterpart_openapi::literal;
 
-use super::keywords::{extends, is_true};
+use super::keywords::extends;
 use super::responses::is_json;
 use super::source::{Source, is_within};
 
@@ -26,7 +26,7 @@ impl<'w> Usage<'w> {
         Self {
             in_requests: reach_from_requests(source, |_| true),
             sent_as_text: reach_from_requests(source, |node| {
-                !is_true(node, "readOnly") && !is_json_body(node)
+                !node.is_true("readOnly") && !is_json_body(node)
             }),
             referenced: referenced.collect(),
         }
@@ -55,13 +55,12 @@ fn reach_from_requests<'w>(source: &Source<'w>, passes: fn(Node<'_>) -> bool) ->
         if !passes(node) || !found.insert(node) {
             continue;
         }
-        waiting.extend(node.members().map(|member| member.value).chain(node.items()));
+        waiting.extend(node.children());
         waiting.extend(node.get("$ref").and_then(|_| source.step(node)));
 
         if let Some(discriminator) = node.get("discriminator") {
-            let mapping = discriminator.get("mapping").into_iter().flat_map(Node::members);
-            waiting.extend(mapping.filter_map(|entry| {
-                source.resolver.resolve_mapping(entry.value, &mut Diagnostics::default())
+            waiting.extend(discriminator.values_of("mapping").filter_map(|mapped| {
+                source.resolver.resolve_mapping(mapped, &mut Diagnostics::default())
             }));
             waiting.extend(children(source, node));
         }
@@ -74,7 +73,7 @@ fn reach_from_requests<'w>(source: &Source<'w>, passes: fn(Node<'_>) -> bool) ->
 fn is_json_body(node: Node<'_>) -> bool {
     let content = node.parent().filter(|parent| parent.key() == Some("content"));
     let Some((content, media_type)) = content.zip(node.key()) else {
-        return node.get("in").and_then(Node::as_str) == Some("body");
+        return node.get_str("in") == Some("body");
     };
     let schema = |media: Node<'_>| media.get("schema").map(literal);
     let mut json = content.members().filter(|media| is_json(&lowercase_essence(media.name)));

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use super::Observation;
 use super::keywords::{
-    flatten, is_true, is_union, property, refuses_null, shares_property, tag_property, types,
+    flatten, is_union, property, refuses_null, shares_property, tag_property, types,
 };
 use super::page::PageLists;
 use super::schemas::{Deviations, Kind, MAX_VALUES, Remedy};
@@ -282,10 +282,10 @@ impl<'w> Walk<'_, 'w, '_> {
 
     fn note_missing(&mut self, parts: &[Node<'w>], members: &Map<String, Value>) {
         for part in parts {
-            let required = items(*part, "required").into_iter().filter_map(Node::as_str);
+            let required = part.items_of("required").filter_map(Node::as_str);
             for name in required.filter(|name| !members.contains_key(*name)) {
                 let schemas = flatten(self.source, &property(parts, name), None);
-                if !schemas.iter().any(|schema| is_true(*schema, "writeOnly")) {
+                if !schemas.iter().any(|schema| schema.is_true("writeOnly")) {
                     self.note(*part, Kind::Missing).insert(name.to_owned());
                 }
             }

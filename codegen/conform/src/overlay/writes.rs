@@ -12,7 +12,7 @@ use counterpart_openapi::{literal, node_at};
 use counterpart_values::resources::is_reading;
 
 use super::Observation;
-use super::keywords::{flatten, is_true, types, with_variants};
+use super::keywords::{flatten, types, with_variants};
 use super::responses::is_json;
 use super::source::{Source, items};
 
@@ -38,14 +38,14 @@ fn json_bodies<'w>(source: &Source<'w>, operation: Node<'w>) -> Vec<Node<'w>> {
     let parameters = holders.flat_map(|holder| items(holder, "parameters"));
     let parameter = parameters
         .filter_map(|parameter| source.follow(parameter))
-        .find(|parameter| parameter.get("in").and_then(Node::as_str) == Some("body"));
+        .find(|parameter| parameter.get_str("in") == Some("body"));
 
     let holders = media.map(|media| media.value).chain(parameter);
     holders.filter_map(|holder| holder.get("schema")).collect()
 }
 
 pub(super) fn is_writable<'w>(source: &Source<'w>, schema: Node<'w>) -> bool {
-    !flatten(source, &[schema], None).iter().any(|part| is_true(*part, "readOnly"))
+    !flatten(source, &[schema], None).iter().any(|part| part.is_true("readOnly"))
 }
 
 /// Returns true if a write's schema only has types that the response's has too. Otherwise they

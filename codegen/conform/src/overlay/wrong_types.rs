@@ -17,7 +17,7 @@ use itertools::Itertools;
 use serde_json::Value;
 
 use super::action::{Actions, object, text};
-use super::keywords::{allows_type_of, flatten, is_true, is_union, refuses_type_of, types};
+use super::keywords::{allows_type_of, flatten, is_union, refuses_type_of, types};
 use super::schemas::Repair;
 use super::source::{Dialect, Source, items};
 use super::walk::Position;
@@ -99,8 +99,8 @@ pub(super) fn widen(repair: &Repair<'_, '_>, names: &[&str], actions: &mut Actio
     actions.has_union = true;
 
     // Within a variant, this would have no effect, and requests would need the property.
-    let is_read_only = flatten(source, &[schema], None).iter().any(|one| is_true(*one, "readOnly"));
-    if is_read_only && !is_true(schema, "readOnly") {
+    let is_read_only = flatten(source, &[schema], None).iter().any(|one| one.is_true("readOnly"));
+    if is_read_only && !schema.is_true("readOnly") {
         update.push(("readOnly", Literal::Boolean(true)));
     }
 
@@ -128,7 +128,7 @@ fn fits_type(schema: Node<'_>, value: &Value) -> bool {
 /// Returns false if a format selects a Rust type that can't hold a string or an integer, such as
 /// `Uuid` for `""`. A wider integer would lose digits in any variant.
 fn fits_format(schema: Node<'_>, value: &Value) -> bool {
-    let format = schema.get("format").and_then(Node::as_str);
+    let format = schema.get_str("format");
     let is_parsed = match (&types(schema)[..], format) {
         (["string"], Some("date-time" | "date" | "uuid" | "byte" | "ipv4" | "ipv6")) => {
             value.is_string()
@@ -169,7 +169,7 @@ fn decodes(schema: Node<'_>, json: &str) -> bool {
         decode_tolerantly::<T>(json.as_bytes()).is_ok()
     }
 
-    let format = schema.get("format").and_then(Node::as_str).unwrap_or_default();
+    let format = schema.get_str("format").unwrap_or_default();
     match (&types(schema)[..], format) {
         (["integer"], "int8" | "int16" | "int32") => reads::<i32>(json),
         (["integer"], "uint8" | "uint16" | "uint32") => reads::<u32>(json),

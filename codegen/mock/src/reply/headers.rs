@@ -76,9 +76,7 @@ fn note_unsupported<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) {
     for Member { name, value, .. } in
         offer.node.and_then(|node| node.get("headers")).into_iter().flat_map(Node::members)
     {
-        let is_required =
-            followed(composer.resolver, value).get("required").and_then(Node::as_bool)
-                == Some(true);
+        let is_required = followed(composer.resolver, value).is_true("required");
         let is_known = name.eq_ignore_ascii_case("content-type")
             || offer.headers.iter().any(|field| field.name.wire == name);
         if is_required && !is_known {

@@ -4,7 +4,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, Operation};
 use serde_json::Value;
@@ -38,8 +37,7 @@ impl<'d> Pairing<'d> {
         let mut pairing = Self::default();
         for (parameter, value) in operation.parameters.iter().zip(&sent.parameters) {
             let Some(node) = document.node(&parameter.origin) else { continue };
-            let media =
-                node.get("content").into_iter().flat_map(Node::members).map(|media| media.value);
+            let media = node.values_of("content");
             for (name, example) in
                 media.chain([node]).flat_map(|holder| named(examples_of(resolver, holder)))
             {

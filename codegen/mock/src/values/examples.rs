@@ -15,7 +15,7 @@ pub(crate) struct Example<'d> {
 /// The examples of a media type or a header. Those with `externalValue` are not loaded.
 pub(crate) fn examples_of<'d>(resolver: &Resolver<'d>, node: Node<'d>) -> Vec<Example<'d>> {
     let single = node.get("example").map(|value| Example { name: None, value });
-    let named = node.get("examples").into_iter().flat_map(Node::members).filter_map(|member| {
+    let named = node.members_of("examples").filter_map(|member| {
         let example = followed(resolver, member.value);
         let value =
             ["value", "dataValue", "serializedValue"].iter().find_map(|key| example.get(key))?;
@@ -26,19 +26,15 @@ pub(crate) fn examples_of<'d>(resolver: &Resolver<'d>, node: Node<'d>) -> Vec<Ex
 
 /// The examples of a schema, the nearest first.
 pub(super) fn of_schema<'d>(resolver: &Resolver<'d>, schema: Option<Node<'d>>) -> Vec<Example<'d>> {
-    let own = |schema: Node<'d>| {
-        schema
-            .get("example")
-            .into_iter()
-            .chain(schema.get("examples").into_iter().flat_map(Node::items))
-    };
+    let own =
+        |schema: Node<'d>| schema.get("example").into_iter().chain(schema.items_of("examples"));
     let values = chain(resolver, schema).flat_map(own).filter(|value| is_given(*value));
     values.map(|value| Example { name: None, value }).collect()
 }
 
 /// Returns false for `{ $ref: pet.json }`, which stands for an example that isn't loaded.
 pub(crate) fn is_given(example: Node<'_>) -> bool {
-    example.get("$ref").and_then(Node::as_str).is_none() || example.members().count() > 1
+    example.get_str("$ref").is_none() || example.members().count() > 1
 }
 
 /// The value of a keyword in a schema, or in one that it refers to.

@@ -34,7 +34,7 @@ pub use self::applying::apply::ChangeOutcome;
 pub use self::applying::versions::Rollback;
 pub use self::control_plane::{ControlPlane, Inspected};
 pub use self::error::ControlError;
-pub use self::files::{Application, Catalogue, Files, InvalidFiles, ResourceType, read_files};
+pub use self::files::{Application, Catalogue, Files, InvalidFiles, ResourceType};
 pub use self::moves::Move;
 pub use self::planning::loss::Effect;
 pub use self::planning::plan::{Difference, PlannedChange, Presence, Reason};

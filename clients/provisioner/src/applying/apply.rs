@@ -84,11 +84,19 @@ impl ControlPlane {
         Ok(outcomes)
     }
 
-    /// Records the moves and protections of a proposal, and [applies](Self::apply) its changes.
+    /// Records the moves and protections of a proposal, and applies its changes.
+    ///
+    /// Removals delete data, so they come last, and only if the plan has no error and all other
+    /// changes have succeeded.
     ///
     /// The caller has held the [lock](Self::lock) since before the proposal, and has the operator's
     /// agreement to its [`renames`](Proposal::renames), [`take_overs`](Proposal::take_overs) and
     /// [`questions`](Proposal::questions).
+    ///
+    /// # Errors
+    ///
+    /// If the state cannot be written. Everything that was sent until then is continued by
+    /// [`resume`](Self::resume).
     pub async fn execute(
         &self,
         proposal: &Proposal,
@@ -97,35 +105,8 @@ impl ControlPlane {
             self.keep_version("apply").await?;
         }
         self.state.lock().await.amend(&proposal.amendment).await?;
-        let outcomes = self.send_changes(proposal.plan.changes.clone()).await?;
-        self.state.lock().await.merge_log().await;
-        Ok(outcomes)
-    }
 
-    /// Applies changes of a plan.
-    ///
-    /// Removals delete data, so they come last, and only if the plan has no error and all other
-    /// changes have succeeded.
-    ///
-    /// # Errors
-    ///
-    /// If the state cannot be written. Everything that was sent until then is continued by
-    /// [`resume`](Self::resume).
-    pub async fn apply(
-        &self,
-        changes: Vec<PlannedChange>,
-    ) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
-        if !changes.is_empty() {
-            self.keep_version("apply").await?;
-        }
-        self.send_changes(changes).await
-    }
-
-    async fn send_changes(
-        &self,
-        changes: Vec<PlannedChange>,
-    ) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
-        let mut run = Run::new(self, changes, self.records().await?);
+        let mut run = Run::new(self, proposal.plan.changes.clone(), self.records().await?);
         run.start();
         while let Some(finished) = next(&mut run.calls).await {
             run.take(finished?);
@@ -138,6 +119,7 @@ impl ControlPlane {
         let unsent = Amendment { events: run.unsent_changes(), ..Amendment::default() };
         self.state.lock().await.amend(&unsent).await?;
         self.show_summary(&run.outcomes);
+        self.state.lock().await.merge_log().await;
         Ok(run.outcomes)
     }
 
@@ -161,7 +143,7 @@ impl From<Result<Settings, String>> for ChangeOutcome {
     }
 }
 
-/// The progress of [`ControlPlane::apply`].
+/// The progress of [`ControlPlane::execute`].
 struct Run<'c> {
     control: &'c ControlPlane,
     /// Changes that were not sent yet.

@@ -5,7 +5,6 @@ mod propose;
 mod unchanged_outputs;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 use std::sync::Arc;
 
 use counterpart_clients::journal::{
@@ -18,9 +17,9 @@ use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
 use crate::error::ControlError;
-use crate::files::{Application, Catalogue, Files, Lifecycle, ResourceType};
+use crate::files::{Application, Files, Lifecycle, ResourceType};
 use crate::planning::plan::drift;
-use crate::planning::proposal::{Plan, Scope};
+use crate::planning::proposal::Scope;
 use crate::planning::saved_plan::state_name;
 use crate::protocol::inspect::{Inspection, Subject};
 use crate::protocol::remote::{Options, Provisioner};
@@ -99,19 +98,6 @@ impl ControlPlane {
             .resources
             .iter()
             .for_each(|resource| drop(control.seal(&resource.key, &resource.settings)));
-        Ok(control)
-    }
-
-    /// Opens the state. The file is created if it is missing.
-    pub async fn open(
-        files: (Application, Catalogue),
-        state: &Path,
-        options: Options,
-    ) -> Result<Self, JournalError> {
-        let control =
-            Self::new(Files::from_parts(files.0, files.1), &Location::File(state.into()), options)
-                .await?;
-        control.state.lock().await.create().await?;
         Ok(control)
     }
 
@@ -214,13 +200,8 @@ impl ControlPlane {
         Ok(records.into_values().filter(|record| includes(&record.key)).collect())
     }
 
-    /// Asks the provisioners for the present state of all recorded resources. Tools cannot be
-    /// inspected.
-    pub async fn inspect(&self) -> Result<Vec<Inspected>, JournalError> {
-        Ok(self.inspect_records(self.records().await?.into_values().collect()).await)
-    }
-
-    /// Like [`inspect`](Self::inspect), for a scope.
+    /// Asks the provisioners for the present state of the recorded resources in a scope. Tools
+    /// cannot be inspected.
     ///
     /// # Errors
     ///
@@ -242,17 +223,14 @@ impl ControlPlane {
             &[],
             &records.iter().map(|record| &record.key).collect::<Vec<_>>(),
         )?;
-        Ok(self.inspect_records(records).await)
-    }
 
-    /// The [`plan`](crate::Proposal::plan) of a [proposal](Self::propose) for the whole
-    /// application.
-    pub async fn plan(&self) -> Result<Plan, JournalError> {
-        match self.propose(&Scope::default()).await {
-            Ok(proposal) => Ok(proposal.plan),
-            Err(ControlError::State(error)) => Err(error),
-            Err(error) => Err(JournalError::unusable(error.to_string())),
-        }
+        let mut inspections =
+            self.inspect_subjects(records.iter().map(Subject::from).collect()).await;
+        let inspected = records.into_iter().filter_map(|record| {
+            let inspection = inspections.remove(&record.key)?;
+            Some(Inspected { drift: drift(&record, &inspection), record, inspection })
+        });
+        Ok(inspected.collect())
     }
 
     pub(crate) fn provisioner(&self, pair: &Pair) -> Result<&Arc<Provisioner>, String> {
@@ -331,16 +309,6 @@ impl ControlPlane {
             all.extend(inspections);
         }
         all
-    }
-
-    async fn inspect_records(&self, records: Vec<Record>) -> Vec<Inspected> {
-        let mut inspections =
-            self.inspect_subjects(records.iter().map(Subject::from).collect()).await;
-        let inspected = records.into_iter().filter_map(|record| {
-            let inspection = inspections.remove(&record.key)?;
-            Some(Inspected { drift: drift(&record, &inspection), record, inspection })
-        });
-        inspected.collect()
     }
 }
 

@@ -25,7 +25,7 @@ pub struct Application {
 }
 
 /// What the file says about the past and the future of its resources.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(crate) struct Lifecycle {
     pub(crate) environments: Vec<String>,
     pub(crate) moves: Moves,
@@ -45,14 +45,6 @@ pub(crate) struct LookAlike {
     /// The text's JSON pointer in the settings.
     pub(crate) pointer: String,
     pub(crate) is_url_password: bool,
-}
-
-impl Lifecycle {
-    pub(super) fn is_empty(&self) -> bool {
-        self.moves.names().is_empty()
-            && self.protections.declared.is_empty()
-            && self.protections.everywhere.is_empty()
-    }
 }
 
 #[derive(Deserialize)]

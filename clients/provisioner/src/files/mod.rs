@@ -83,40 +83,4 @@ impl Files {
             server => server.clone(),
         })
     }
-
-    pub(crate) fn from_parts(application: Application, catalogue: Catalogue) -> Self {
-        Self {
-            application,
-            catalogue,
-            lifecycle: Lifecycle::default(),
-            digest: String::new(),
-            folder: PathBuf::new(),
-            warnings: Vec::new(),
-        }
-    }
-}
-
-/// Reads both files.
-///
-/// # Errors
-///
-/// All problems in both files, with file, line and column. An [`Application`] has no place for
-/// `moved` and `protected`, so files with them need [`Files::read`].
-pub fn read_files(
-    application: &Path,
-    catalogue: &Path,
-) -> Result<(Application, Catalogue), InvalidFiles> {
-    let files = Files::read(application, catalogue)?;
-    if !files.lifecycle.is_empty() {
-        let name = application.display();
-        return Err(InvalidFiles(vec![format!(
-            "{name}:1:1: error: this program doesn't support `moved` or `protected`"
-        )]));
-    }
-    let unavailable: Vec<String> = files.lifecycle.unavailable.into_values().flatten().collect();
-    if unavailable.is_empty() {
-        Ok((files.application, files.catalogue))
-    } else {
-        Err(InvalidFiles(unavailable))
-    }
 }

@@ -149,7 +149,7 @@ async fn c_18_a_secret_among_the_outputs_fails_the_change_and_is_not_recorded() 
         let scene = Scene::new(DATABASE);
         // SQLite deletes its log when the last connection closes, which happens in the background.
         let open = scene.control().await;
-        open.records().await.unwrap();
+        drop(open.lock().await.unwrap());
         scene.respond(on_apply(move |request| {
             reply(200, &with(request, |result| result["outputs"]["password"] = json!(secret)))
         }));

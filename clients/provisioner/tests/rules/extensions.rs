@@ -30,7 +30,7 @@ async fn propose(scene: &Scene, scope: &Scope, outputs: Value) -> Proposal {
         reply(200, &outcome("succeeded", &results))
     });
     let scope = scope.clone().with_allowed_losses(AllowedLosses::new(["disk"]));
-    scene.control_with_protection().await.propose(&scope).await.unwrap()
+    scene.control().await.propose(&scope).await.unwrap()
 }
 
 fn shown_size(proposal: &Proposal) -> Value {
@@ -141,8 +141,7 @@ async fn a_malformed_prefix_in_a_failed_plan_reveals_no_value() {
             result["outputs"] = Value::Null;
             reply(200, &outcome("failed", &results))
         });
-        let proposal =
-            scene.control_with_protection().await.propose(&Scope::default()).await.unwrap();
+        let proposal = scene.control().await.propose(&Scope::default()).await.unwrap();
         assert_eq!(shown_size(&proposal), shown);
     }
 }
@@ -156,7 +155,7 @@ async fn malformed_damage_is_reported() {
         scene.respond(move |request| {
             reply(200, &json!({"results": [result]})).filter(|_| request.path == "/inspect")
         });
-        let plan = scene.control_with_protection().await.plan().await.unwrap();
+        let plan = scene.plan().await;
         assert_eq!(plan.changes[0].damage, None);
         assert_eq!(scene.printed().contains("malformed `x-damage`"), is_reported);
     }

@@ -1,12 +1,12 @@
 //! Problems in the files of the operator.
 
-use control_plane::read_files;
+use control_plane::Files;
 use provisioner::types::Kind;
 
 use crate::scene::{DATABASE, Scene};
 
 fn problems(scene: &Scene) -> String {
-    let error = read_files(&scene.file("application.yaml"), &scene.file("catalogue.yaml"))
+    let error = Files::read(&scene.file("application.yaml"), &scene.file("catalogue.yaml"))
         .unwrap_err()
         .to_string();
     error.replace(&format!("{}/", scene.file("").display().to_string().trim_end_matches('/')), "")

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use control_plane::{Inspection, Plan};
+use control_plane::{Inspection, Plan, Scope};
 use provisioner::types::Action;
 use serde_json::{Value, json};
 
@@ -79,7 +79,7 @@ async fn c_42_only_the_faulty_result_is_unknown() {
             let other = present("other", &json!({"size": 7}));
             (200, json!({"results": results.iter().cloned().chain([other]).collect::<Vec<_>>()}))
         });
-        let inspected = scene.await.control().await.inspect().await.unwrap();
+        let inspected = scene.await.control().await.inspect_in(&Scope::default()).await.unwrap();
         let [first, second] = inspected.as_slice() else { panic!("{inspected:?}") };
         assert!(matches!(first.inspection, Inspection::Unknown(_)), "{shown}: {first:?}");
         assert_eq!(second.drift["size"], 7, "{shown}");
@@ -90,8 +90,13 @@ async fn c_42_only_the_faulty_result_is_unknown() {
 async fn c_42_a_response_without_results_makes_all_unknown() {
     for body in [json!([]), json!({"results": {}}), json!({"results": [], "more": 1}), json!(null)]
     {
-        let inspected =
-            applied(move |_| (200, body.clone())).await.control().await.inspect().await.unwrap();
+        let inspected = applied(move |_| (200, body.clone()))
+            .await
+            .control()
+            .await
+            .inspect_in(&Scope::default())
+            .await
+            .unwrap();
         assert!(
             inspected.iter().all(|found| matches!(found.inspection, Inspection::Unknown(_))),
             "{inspected:?}"
@@ -161,7 +166,7 @@ async fn only_a_provisioner_that_announces_its_limit_gets_more_time() {
             *arrival.lock().unwrap() = Some(scene.hang_once("/inspect"));
         }
 
-        let inspected = control.inspect().await.unwrap();
+        let inspected = control.inspect_in(&Scope::default()).await.unwrap();
         assert!(matches!(inspected[0].inspection, Inspection::Unknown(_)), "{inspected:?}");
         let requests = scene.requests_to("/inspect");
         assert_eq!(requests.len(), 1 + usize::from(reason.is_some()));

@@ -21,7 +21,7 @@ async fn applied(extra: &str) -> Scene {
 
 async fn propose(scene: &Scene, allowed: &[&str]) -> Proposal {
     let scope = Scope::default().with_allowed_losses(AllowedLosses::new(allowed.iter().copied()));
-    scene.control_with_protection().await.propose(&scope).await.unwrap()
+    scene.control().await.propose(&scope).await.unwrap()
 }
 
 fn plan_with_losses(request: &Request) -> Option<Value> {

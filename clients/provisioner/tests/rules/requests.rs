@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use control_plane::{ControlPlane, Options, read_files};
+use control_plane::{ControlPlane, Files, Options, Scope};
+use counterpart_clients::journal::Location;
 use counterpart_test_http::{HttpMessage, Origin};
 use provisioner::types::{ChangeSet, InspectRequest};
 use serde_json::{Value, json};
@@ -124,10 +125,10 @@ async fn c_07_paths_follow_the_base_address_without_a_version() {
         catalogue.replace("http://postgres.test", &address),
     )
     .unwrap();
-    let files = read_files(&scene.file("application.yaml"), &scene.file("catalogue.yaml")).unwrap();
-    let control =
-        ControlPlane::open(files, &scene.file("state.db"), Options::default()).await.unwrap();
-    let plan = control.plan().await.unwrap();
+    let files = Files::read(&scene.file("application.yaml"), &scene.file("catalogue.yaml"));
+    let state = Location::File(scene.file("state.db"));
+    let control = ControlPlane::new(files.unwrap(), &state, Options::default()).await.unwrap();
+    let plan = control.propose(&Scope::default()).await.unwrap().plan;
     assert!(plan.changes[0].objection.is_some());
     let paths: Vec<String> =
         origin.requests().iter().map(|request| request.path().to_owned()).collect();

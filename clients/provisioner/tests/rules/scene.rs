@@ -5,7 +5,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
-use control_plane::{ChangeOutcome, ControlPlane, Files, Options, Plan, Polling, read_files};
+use control_plane::{ChangeOutcome, ControlPlane, Files, Options, Plan, Polling, Scope};
 use counterpart::Body;
 use counterpart::client::{Transport, TransportError, TransportFuture};
 use counterpart_clients::console::Progress;
@@ -147,20 +147,13 @@ impl Scene {
     }
 
     pub(crate) async fn control(&self) -> ControlPlane {
-        let files =
-            read_files(&self.file("application.yaml"), &self.file("catalogue.yaml")).unwrap();
-        ControlPlane::open(files, &self.file("state.db"), self.options()).await.unwrap()
-    }
-
-    /// Like [`Self::control`], but accepts `protected` in the application file.
-    pub(crate) async fn control_with_protection(&self) -> ControlPlane {
         let files = Files::read(&self.file("application.yaml"), &self.file("catalogue.yaml"));
         let state = Location::File(self.file("state.db"));
         ControlPlane::new(files.unwrap(), &state, self.options()).await.unwrap()
     }
 
     pub(crate) async fn plan(&self) -> Plan {
-        self.control().await.plan().await.unwrap()
+        self.control().await.propose(&Scope::default()).await.unwrap().plan
     }
 
     /// Does what the command `apply` does. Returns the outcomes by resource.
@@ -168,8 +161,8 @@ impl Scene {
         let control = self.control().await;
         let _lock = control.lock().await.unwrap();
         control.resume().await.unwrap();
-        let plan = control.plan().await.unwrap();
-        let outcomes = control.apply(plan.changes).await.unwrap();
+        let proposal = control.propose(&Scope::default()).await.unwrap();
+        let outcomes = control.execute(&proposal).await.unwrap();
         outcomes.into_iter().map(|(key, outcome)| (key.to_string(), outcome)).collect()
     }
 

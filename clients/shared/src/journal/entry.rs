@@ -3,7 +3,7 @@
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use crate::journal::JournalError;
-use crate::journal::sql::{Executor, Row, Value};
+use crate::journal::sql::{Row, Value};
 
 pub(crate) const TABLE: &str = "
 CREATE TABLE journal (
@@ -51,78 +51,30 @@ pub struct End {
     pub at: SystemTime,
 }
 
-pub(crate) async fn begin(
-    executor: Executor<'_>,
-    subject: &str,
-    action: &str,
-    detail: &str,
-) -> Result<EntryId, JournalError> {
-    const SQL: &str = "INSERT INTO journal (subject, action, detail, begun_at) VALUES ($1, $2, \
-                       $3, $4) RETURNING id";
-    let rows = executor
-        .query(SQL, &[subject.into(), action.into(), storable(detail), now().into()])
-        .await?;
-    rows.first().unwrap_or(&Row::default()).integer("id").map(EntryId)
-}
-
-pub(crate) async fn finish(
-    executor: Executor<'_>,
-    entry: EntryId,
-    outcome: &str,
-    detail: &str,
-) -> Result<(), JournalError> {
-    const SQL: &str = "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 WHERE \
-                       id = $4 AND outcome IS NULL";
-    executor
-        .query(SQL, &[outcome.into(), storable(detail), now().into(), entry.0.into()])
-        .await
-        .map(drop)
-}
-
-pub(crate) async fn unfinished(
-    executor: Executor<'_>,
-    subject: &str,
-) -> Result<Vec<Entry>, JournalError> {
-    const SQL: &str = "SELECT * FROM journal WHERE subject = $1 AND outcome IS NULL ORDER BY id";
-    executor.query(SQL, &[subject.into()]).await?.iter().map(entry).collect()
-}
-
-pub(crate) async fn history(
-    executor: Executor<'_>,
-    subject: &str,
-    limit: u32,
-) -> Result<Vec<Entry>, JournalError> {
-    const SQL: &str = "SELECT * FROM journal WHERE subject = $1 ORDER BY id DESC LIMIT $2";
-    executor
-        .query(SQL, &[subject.into(), i64::from(limit).into()])
-        .await?
-        .iter()
-        .map(entry)
-        .collect()
+impl Entry {
+    pub(crate) fn from_row(row: &Row) -> Result<Self, JournalError> {
+        let end = match row.optional_text("outcome")? {
+            None => None,
+            Some(outcome) => Some(End {
+                outcome: outcome.to_owned(),
+                detail: row.text("outcome_detail")?.to_owned(),
+                at: time(row.integer("ended_at")?),
+            }),
+        };
+        Ok(Self {
+            id: EntryId(row.integer("id")?),
+            subject: row.text("subject")?.to_owned(),
+            action: row.text("action")?.to_owned(),
+            detail: row.text("detail")?.to_owned(),
+            begun_at: time(row.integer("begun_at")?),
+            end,
+        })
+    }
 }
 
 /// Details quote other programs, and PostgreSQL cannot store the character U+0000.
 pub(crate) fn storable(detail: &str) -> Value {
     detail.replace('\0', "\u{fffd}").into()
-}
-
-fn entry(row: &Row) -> Result<Entry, JournalError> {
-    let end = match row.optional_text("outcome")? {
-        None => None,
-        Some(outcome) => Some(End {
-            outcome: outcome.to_owned(),
-            detail: row.text("outcome_detail")?.to_owned(),
-            at: time(row.integer("ended_at")?),
-        }),
-    };
-    Ok(Entry {
-        id: EntryId(row.integer("id")?),
-        subject: row.text("subject")?.to_owned(),
-        action: row.text("action")?.to_owned(),
-        detail: row.text("detail")?.to_owned(),
-        begun_at: time(row.integer("begun_at")?),
-        end,
-    })
 }
 
 /// Milliseconds since 1970.

@@ -22,8 +22,9 @@ use std::sync::Weak;
 use sqlx::{Connection, Postgres, Sqlite};
 
 use self::server::Server;
+use crate::journal::entry::{now, storable};
 use crate::journal::sql::{Executor, Row, Value};
-use crate::journal::{Author, Entry, EntryId, Journal, JournalError, entry};
+use crate::journal::{Author, Entry, EntryId, Journal, JournalError};
 
 /// The tables that a program keeps next to the journal.
 #[derive(Debug)]
@@ -148,16 +149,16 @@ impl Store {
 
     /// The entries without an end, oldest first.
     pub async fn unfinished(&mut self, subject: &str) -> Result<Vec<Entry>, JournalError> {
-        let mut transaction = self.read().await?;
-        let entries = entry::unfinished(transaction.executor(), subject).await?;
-        transaction.commit().await.map(|()| entries)
+        const SQL: &str =
+            "SELECT * FROM journal WHERE subject = $1 AND outcome IS NULL ORDER BY id";
+        self.query(SQL, &[subject.into()]).await?.iter().map(Entry::from_row).collect()
     }
 
     /// The latest entries, newest first.
     pub async fn history(&mut self, subject: &str, limit: u32) -> Result<Vec<Entry>, JournalError> {
-        let mut transaction = self.read().await?;
-        let entries = entry::history(transaction.executor(), subject, limit).await?;
-        transaction.commit().await.map(|()| entries)
+        const SQL: &str = "SELECT * FROM journal WHERE subject = $1 ORDER BY id DESC LIMIT $2";
+        let rows = self.query(SQL, &[subject.into(), i64::from(limit).into()]).await?;
+        rows.iter().map(Entry::from_row).collect()
     }
 
     /// The subjects that have entries or rows, in alphabetical order.
@@ -234,8 +235,13 @@ impl Transaction<'_> {
         action: &str,
         detail: &str,
     ) -> Result<EntryId, JournalError> {
+        const SQL: &str = "INSERT INTO journal (subject, action, detail, begun_at) VALUES ($1, $2, \
+                           $3, $4) RETURNING id";
         const SIGN: &str = "UPDATE journal SET author = $1 WHERE id = $2";
-        let entry = entry::begin(self.executor(), subject, action, detail).await?;
+        let rows = self
+            .query(SQL, &[subject.into(), action.into(), storable(detail), now().into()])
+            .await?;
+        let entry = EntryId(rows.first().unwrap_or(&Row::default()).integer("id")?);
         if let Some(author) = self.author {
             self.query(SIGN, &[author.as_str().into(), entry.0.into()]).await?;
         }
@@ -249,7 +255,11 @@ impl Transaction<'_> {
         outcome: &str,
         detail: &str,
     ) -> Result<(), JournalError> {
-        entry::finish(self.executor(), entry, outcome, detail).await
+        const SQL: &str = "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 \
+                           WHERE id = $4 AND outcome IS NULL";
+        self.query(SQL, &[outcome.into(), storable(detail), now().into(), entry.0.into()])
+            .await
+            .map(drop)
     }
 
     /// Runs a statement with parameters `$1`, `$2` and so on, and returns its rows, such as those

@@ -137,26 +137,14 @@ impl<'h> Session<'h> {
         E: MethodError,
     {
         let store = async |_| Err("this operation has no state to store".to_owned());
-        self.follow_events(call, store, inspect).await
+        self.follow_with_checkpoints(call, store, inspect).await
     }
 
-    /// Like [`Self::follow`]. `store` makes a checkpoint of the provider durable, or says why it
-    /// cannot.
+    /// Like [`Self::follow_and_inspect`]. `store` makes a checkpoint of the provider durable, or
+    /// says why it cannot.
     ///
     /// Checkpoints also arrive while the provider cleans up after a cancellation.
     pub(crate) async fn follow_with_checkpoints<V, E>(
-        &self,
-        call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
-        store: impl AsyncFnMut(ProviderState) -> Result<(), String>,
-    ) -> Result<V::Done, CallFailure>
-    where
-        V: EventMessage<Kind: Into<Event>>,
-        E: MethodError,
-    {
-        self.follow_events(call, store, |_| {}).await
-    }
-
-    async fn follow_events<V, E>(
         &self,
         call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
         store: impl AsyncFnMut(ProviderState) -> Result<(), String>,

@@ -139,7 +139,7 @@ impl Change<'_> {
         let mut done = tokio::select! {
             biased;
             never = watch => match never {},
-            done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)) => done,
+            done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store, |_| {})) => done,
         };
         if let Err(failure) = &mut done {
             Box::pin(self.check_for_unrecorded(plan, failure)).await;

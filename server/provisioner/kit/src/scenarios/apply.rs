@@ -22,9 +22,7 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     }
     let before = session.seen(&resource).cloned();
     let again = session.apply(from_ref(&resource))?;
-    session.require("P-30", again.succeeded(), &again.request, || {
-        format!("the second request fails: {}", again.reason())
-    });
+    session.require_success("P-30", &again, "the second request fails");
     let difference = before
         .zip(session.seen(&resource))
         .and_then(|(before, after)| after.change_since(&before, None));
@@ -51,9 +49,7 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
 pub(super) fn without_plan(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("unplanned");
     let work = session.run(Call::Apply, from_ref(&resource))?;
-    session.require("P-23", work.succeeded(), &work.request, || {
-        format!("the request fails: {}", work.reason())
-    });
+    session.require_success("P-23", &work, "the request fails");
     Ok(())
 }
 
@@ -62,9 +58,7 @@ pub(super) fn removed_twice(session: &mut Session<'_>) -> Checked {
     session.prepare(from_ref(&resource))?;
     for time in ["first", "second"] {
         let work = session.apply(&[resource.removed()])?;
-        session.require("P-31", work.succeeded(), &work.request, || {
-            format!("the {time} removal fails: {}", work.reason())
-        });
+        session.require_success("P-31", &work, &format!("the {time} removal fails"));
     }
     Ok(())
 }
@@ -74,17 +68,13 @@ pub(super) fn updated(session: &mut Session<'_>) -> Checked {
     session.prepare(from_ref(&resource))?;
     let updated = resource.updated(&session.fixture.second);
     let work = session.apply(from_ref(&updated))?;
-    session.require("P-33", work.succeeded(), &work.request, || {
-        format!("the update fails: {}", work.reason())
-    });
+    session.require_success("P-33", &work, "the update fails");
     let again = session.apply(from_ref(&updated))?;
     session.require("P-30", again.succeeded() || !work.succeeded(), &again.request, || {
         format!("retrying an update fails: {}", again.reason())
     });
     let work = session.apply(&[updated.with("created", updated.spec.as_ref())])?;
-    session.require("P-32", work.succeeded(), &work.request, || {
-        format!("the request fails: {}", work.reason())
-    });
+    session.require_success("P-32", &work, "the request fails");
     Ok(())
 }
 

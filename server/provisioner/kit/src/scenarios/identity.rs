@@ -34,9 +34,7 @@ pub(super) fn environments(session: &mut Session<'_>) -> Checked {
     // In a single change set, the id does not tell the changes apart.
     let [one, other] = pair(session.new_resource("together"));
     let work = session.apply(&[one.clone(), other.clone()])?;
-    session.require("P-15", work.succeeded(), &work.request, || {
-        format!("the request fails: {}", work.reason())
-    });
+    session.require_success("P-15", &work, "the request fails");
     if !session.is_violated("P-15") {
         session
             .apply(&[one.updated(&session.fixture.second), other.updated(&session.fixture.good)])?;

@@ -46,8 +46,6 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
     session.forget_all();
     session.watch(from_ref(&resource));
     session.settle(&request, from_ref(&resource), |change| work.change_succeeded(change));
-    session.require("P-59", work.succeeded(), &request, || {
-        format!("the operation fails after the restart: {}", work.reason())
-    });
+    session.require_success("P-59", &work, "the operation fails after the restart");
     Ok(())
 }

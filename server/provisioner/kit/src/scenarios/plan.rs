@@ -134,9 +134,11 @@ pub(super) fn placeholders(session: &mut Session<'_>) -> Checked {
     let resource = resource.ok_or_else(|| Blocked("the fixture has no settings".to_owned()))?;
     let name = resource.unresolved.join(", ");
     let work = session.plan(&[resource])?;
-    session.require("P-21", work.succeeded(), &work.request, || {
-        format!("with a placeholder in `{name}`, the plan fails: {}", work.reason())
-    });
+    session.require_success(
+        "P-21",
+        &work,
+        &format!("with a placeholder in `{name}`, the plan fails"),
+    );
     Ok(())
 }
 
@@ -146,9 +148,7 @@ pub(super) fn removal(session: &mut Session<'_>) -> Checked {
     session.subject = Some("P-22");
     for resource in existing.into_iter().chain([session.new_resource("removal-missing")]) {
         let work = session.plan(&[resource.removed()])?;
-        session.require("P-22", work.succeeded(), &work.request, || {
-            format!("the plan fails: {}", work.reason())
-        });
+        session.require_success("P-22", &work, "the plan fails");
     }
     Ok(())
 }

@@ -17,7 +17,7 @@ use counterpart_model::Operation;
 
 pub(crate) use self::watch::Cause;
 use self::watch::Watch;
-use crate::change::{Change, Identity};
+use crate::change::{Change, Identity, Work};
 use crate::fixture::Fixture;
 use crate::rules::Rule;
 
@@ -188,6 +188,13 @@ impl<'s> Session<'s> {
         if !holds {
             self.violate(id, message(), request);
         }
+    }
+
+    /// Records a violation unless the work has succeeded. Its reason follows `failure`.
+    pub(crate) fn require_success(&mut self, id: &'static str, work: &Work, failure: &str) {
+        self.require(id, work.succeeded(), &work.request, || {
+            format!("{failure}: {}", work.reason())
+        });
     }
 
     /// Sends no further requests, for this reason.

@@ -105,6 +105,11 @@ impl Fixture {
         Self::parse(&text).map_err(|error| format!("`{}`: {error}", path.display()))
     }
 
+    /// The kind and the type of the resources.
+    pub(crate) fn pair(&self) -> (&str, &str) {
+        (&self.kind, &self.resource_type)
+    }
+
     fn parse(text: &str) -> Result<Self, String> {
         let mut problems = Vec::new();
         let node = ReadOptions::default().read(text, &mut problems);

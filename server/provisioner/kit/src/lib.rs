@@ -27,13 +27,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use counterpart_conform::http::{Check, Client, Document, Outcome, Report, Request, SendError};
+use counterpart_conform::http::{Check, Client, Document, Outcome, Report, SendError};
 
 pub use counterpart_conform::http::{Format, Level};
 use fixture::Fixture;
 pub use rules::{RULES, Rule};
 use scenarios::{SCENARIOS, Scenario};
-use session::{Blocked, Inputs, Session};
+use session::{Blocked, Inputs, Session, post};
 
 const CONTRACT: &str = include_str!("../openapi.yaml");
 
@@ -90,9 +90,7 @@ pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     let fixture = run.fixture.as_deref().map_or_else(Fixture::directory, Fixture::read)?;
     let mut client = Client::new(&run.url, run.headers.clone(), run.timeout)?;
     fixture.secrets().into_iter().for_each(|secret| client.hide(secret));
-    if let Err(SendError::Unreachable(reason)) =
-        client.send(&Request::new("POST", "/plan").with_json("{}"))
-    {
+    if let Err(SendError::Unreachable(reason)) = client.send(&post("/plan", "{}")) {
         return Err(reason);
     }
     let (document, _) = Document::parse_with_hints(CONTRACT)?;

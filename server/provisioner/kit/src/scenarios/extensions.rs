@@ -10,7 +10,7 @@ use counterpart_provisioner_protocol::{decode, fingerprint, inspection_limit};
 use serde_json::Value;
 
 use crate::change::Call;
-use crate::session::{Blocked, Checked, Session};
+use crate::session::{Blocked, Checked, Session, post};
 
 pub(super) fn plans(session: &mut Session<'_>) -> Checked {
     session.creation_failure.clone().map_or(Ok(()), Err)?;
@@ -36,9 +36,9 @@ pub(super) fn plans(session: &mut Session<'_>) -> Checked {
 
 pub(super) fn announced_limit(session: &mut Session<'_>) -> Checked {
     session.subject = Some("P-93");
-    let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
-    let body = session.inspect_request(pair, &[session.new_resource("bystander")]);
-    let request = Request::new("POST", "/inspect").with_json(body.to_string());
+    let body =
+        session.inspect_request(session.fixture.pair(), &[session.new_resource("bystander")]);
+    let request = post("/inspect", body);
     let request = preferring(request, Preference::XInspectionLimit);
 
     let result = first_result(session, &request)?;

@@ -8,7 +8,7 @@ use counterpart_model::Content;
 use serde_json::{Value, json};
 
 use crate::change::Change;
-use crate::session::{Blocked, Checked, Session};
+use crate::session::{Blocked, Checked, Session, post};
 
 /// Nesting that ends programs which parse recursively without a limit.
 const DEEP: usize = 100_000;
@@ -39,7 +39,7 @@ pub(super) fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
     // The limits of a list are derived from one of its items.
     let resource =
         Change { unresolved: vec!["setting".to_owned()], ..session.new_resource("invalid") };
-    let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
+    let pair = session.fixture.pair();
     // A provisioner that accepts 1001 changes must not create 1001 resources.
     let removal = session.change_set(pair, &[session.new_resource("invalid").removed()]);
     let set = session.change_set(pair, from_ref(&resource));
@@ -75,7 +75,7 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
         let has_odd_kind = case.value["resources"][0]["kind"]
             .as_str()
             .is_some_and(|kind| kind != session.fixture.kind);
-        let request = Request::new("POST", path).with_json(case.value.to_string());
+        let request = post(path, &case.value);
         faults.push(Fault {
             request,
             description: format!("{path}: {violation}"),
@@ -83,7 +83,7 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
         });
     }
     faults.extend(["/plan", "/apply", "/inspect"].map(|path| Fault {
-        request: Request::new("POST", path).with_json("{\"applicationId\":"),
+        request: post(path, "{\"applicationId\":"),
         description: format!("{path}: the JSON is truncated"),
         is_ruling: false,
     }));
@@ -129,11 +129,11 @@ fn report(session: &mut Session<'_>, id: &'static str, heading: &str, faults: &[
 
 /// Only provisioners that are written with the starter have its problem type.
 pub(super) fn every_violation(session: &mut Session<'_>) -> Checked {
-    let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
-    let mut body = session.change_set(pair, &[session.new_resource("violations")]);
+    let mut body =
+        session.change_set(session.fixture.pair(), &[session.new_resource("violations")]);
     body["applicationId"] = json!("no UUID");
     body["changes"][0]["id"] = json!("x".repeat(256));
-    let request = Request::new("POST", "/plan").with_json(body.to_string());
+    let request = post("/plan", body);
     let response = session.send(&request)?;
     let problem = response.json().unwrap_or_default();
     if !problem["type"].as_str().is_some_and(|ty| ty.ends_with("/provisioner/malformed-change-set"))
@@ -150,10 +150,11 @@ pub(super) fn every_violation(session: &mut Session<'_>) -> Checked {
 }
 
 pub(super) fn duplicate_properties(session: &mut Session<'_>) -> Checked {
-    let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
-    let body = session.change_set(pair, &[session.new_resource("duplicate")]).to_string();
+    let body = session
+        .change_set(session.fixture.pair(), &[session.new_resource("duplicate")])
+        .to_string();
     let body = body.replacen('{', "{\"kind\":\"tool\",", 1);
-    let request = Request::new("POST", "/plan").with_json(body);
+    let request = post("/plan", body);
     let response = session.send(&request)?;
     session.require("P-73", !matches!(response.status, 200 | 202), &request, || {
         "a change set with two different `kind` properties is accepted".to_owned()
@@ -181,14 +182,14 @@ pub(super) fn hostile_names(session: &mut Session<'_>) -> Checked {
 }
 
 pub(super) fn excessive(session: &mut Session<'_>) -> Checked {
-    let probe = Request::new("POST", "/plan").with_json("{}");
+    let probe = post("/plan", "{}");
     session.send(&probe)?;
     let deep = format!("{{\"changes\":{}{}}}", "[".repeat(DEEP), "]".repeat(DEEP));
     let large = format!("{{\"changes\":\"{}\"}}", "x".repeat(LARGE));
     for (text, name) in
         [(deep, "a request with 100,000 nested arrays"), (large, "a 24 MiB request")]
     {
-        let request = Request::new("POST", "/plan").with_json(text);
+        let request = post("/plan", text);
         // The connection may be closed before the whole request is sent.
         let _ = session.client.send(&request);
         if let Err(error) = session.client.send(&probe) {

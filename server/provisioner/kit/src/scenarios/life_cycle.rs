@@ -2,11 +2,9 @@
 
 use std::slice::from_ref;
 
-use counterpart_conform::http::Request;
-
 use super::identity::compare_outputs;
 use crate::change::{Change, Settings};
-use crate::session::{Cause, Checked, Session};
+use crate::session::{Cause, Checked, Session, post};
 
 /// Each action follows each other, and every request is sent twice, with others in between. That
 /// finds provisioners that skip what they believe to have done.
@@ -134,11 +132,8 @@ pub(super) fn several_resources(session: &mut Session<'_>) -> Checked {
 /// Finds effects that came late, or reached resources of other scenarios.
 pub(super) fn all_resources(session: &mut Session<'_>) -> Checked {
     let bystander = session.new_resource("bystander");
-    let body = session.inspect_request(
-        (&session.fixture.kind, &session.fixture.resource_type),
-        from_ref(&bystander),
-    );
-    let request = Request::new("POST", "/inspect").with_json(body.to_string());
+    let body = session.inspect_request(session.fixture.pair(), from_ref(&bystander));
+    let request = post("/inspect", body);
     session.has_unusual_names = true;
     session.watch_all();
     session.audit(&Cause { rule: "P-18", event: "requests from other checks", request: &request });

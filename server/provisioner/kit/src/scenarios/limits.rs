@@ -2,12 +2,11 @@
 
 use std::slice::from_ref;
 
-use counterpart_conform::http::Request;
 use serde_json::Value;
 
 use super::invalid::variants;
 use crate::change::Change;
-use crate::session::{Checked, Session};
+use crate::session::{Checked, Session, post};
 
 /// The limit of changes and resources in a request.
 const MOST_ENTRIES: usize = 1000;
@@ -33,7 +32,7 @@ pub(super) fn accepted(session: &mut Session<'_>) -> Checked {
         {
             continue;
         }
-        let request = Request::new("POST", path).with_json(case.value.to_string());
+        let request = post(path, &case.value);
         let response = session.send(&request)?;
         session.require("P-72", response.status < 300, &request, || {
             format!("`{path}` refuses a valid request with status {}", response.status)

@@ -2,10 +2,8 @@
 
 use std::slice::from_ref;
 
-use counterpart_conform::http::Request;
-
 use crate::change::Call;
-use crate::session::{Cause, Checked, Session};
+use crate::session::{Cause, Checked, Session, post};
 
 const UNKNOWN: &str = "conformance-unknown";
 
@@ -30,8 +28,7 @@ fn refuse(session: &mut Session<'_>, id: &'static str, pair: (&str, &str)) -> Ch
     session.watch(&resources);
     session.subject = Some(id);
     for call in Call::BOTH {
-        let request = Request::new("POST", call.path())
-            .with_json(session.change_set(pair, &resources).to_string());
+        let request = post(call.path(), session.change_set(pair, &resources));
         let response = session.send(&request)?;
         let work = session.follow(&request, &resources, &response)?;
         session.audit(&Cause { rule: id, event: "a request for another type", request: &request });
@@ -65,8 +62,7 @@ pub(super) fn description(session: &mut Session<'_>) -> Checked {
     let name = format!("\u{1b}[31m{}\r\n\u{202e}", "x".repeat(240));
     let kind = session.fixture.kind.clone();
     let resources = [session.new_resource("text")];
-    let request = Request::new("POST", "/plan")
-        .with_json(session.change_set((&kind, &name), &resources).to_string());
+    let request = post("/plan", session.change_set((&kind, &name), &resources));
     session.subject = Some("P-75");
     let response = session.send(&request)?;
     let work = session.follow(&request, &resources, &response)?;

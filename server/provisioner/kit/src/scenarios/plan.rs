@@ -2,15 +2,13 @@
 
 use std::slice::from_ref;
 
-use counterpart_conform::http::Request;
-
 use crate::change::{Call, Change};
-use crate::session::{Blocked, Checked, Session};
+use crate::session::{Blocked, Checked, Session, post};
 
 pub(super) fn paths(session: &mut Session<'_>) -> Checked {
     for call in Call::BOTH {
         // The body is invalid, so that nothing is applied.
-        let request = Request::new("POST", call.path()).with_json("{}");
+        let request = post(call.path(), "{}");
         let response = session.send(&request)?;
         if matches!(response.status, 300..=399 | 404 | 405 | 501) {
             session.violate(

@@ -6,7 +6,7 @@ use std::time::Duration;
 use counterpart_conform::http::{Request, Response};
 use serde_json::{Value, json};
 
-use super::{Blocked, Checked, Existence, Session, is_advice};
+use super::{Blocked, Checked, Existence, Session, is_advice, post};
 use crate::change::{Call, Change, Work};
 use crate::response_rules::{self, Source};
 
@@ -116,8 +116,8 @@ impl Session<'_> {
                 }
             }
         }
-        let set = self.change_set((&self.fixture.kind, &self.fixture.resource_type), changes);
-        Request::new("POST", call.path()).with_json(set.to_string())
+        let set = self.change_set(self.fixture.pair(), changes);
+        post(call.path(), set)
     }
 
     /// Checks the response of plan or apply, and waits for the end of the work.

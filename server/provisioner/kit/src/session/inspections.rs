@@ -5,7 +5,7 @@ use counterpart_provisioner_protocol::decode;
 use counterpart_provisioner_protocol::types::InspectedSettings;
 use serde_json::{Value, json};
 
-use super::{Blocked, Checked, Session};
+use super::{Blocked, Checked, Session, post};
 use crate::change::Change;
 use crate::response_rules;
 
@@ -26,7 +26,7 @@ impl Session<'_> {
 
     /// The results of an inspection, in the order of the resources.
     pub(crate) fn inspect(&mut self, resources: &[Change]) -> Checked<(Request, Vec<Value>)> {
-        self.inspect_pair((&self.fixture.kind, &self.fixture.resource_type), resources)
+        self.inspect_pair(self.fixture.pair(), resources)
     }
 
     pub(crate) fn inspect_pair(
@@ -37,8 +37,7 @@ impl Session<'_> {
         if !self.has_inspect {
             return Err(Blocked("`POST /inspect` isn't implemented".to_owned()));
         }
-        let request = Request::new("POST", "/inspect")
-            .with_json(self.inspect_request(pair, resources).to_string());
+        let request = post("/inspect", self.inspect_request(pair, resources));
         let response = self.send(&request)?;
         self.exercise(&["P-80"]);
         if matches!(response.status, 404 | 405 | 501) {
@@ -86,11 +85,8 @@ impl Session<'_> {
         &mut self,
         resource: &Change,
     ) -> Checked<(Request, Option<Value>)> {
-        let body = self.inspect_request(
-            (&self.fixture.kind, &self.fixture.resource_type),
-            std::slice::from_ref(resource),
-        );
-        let request = Request::new("POST", "/inspect").with_json(body.to_string());
+        let body = self.inspect_request(self.fixture.pair(), std::slice::from_ref(resource));
+        let request = post("/inspect", body);
         let response = self.send(&request)?;
         let result = response
             .json()

@@ -6,6 +6,7 @@ mod operations;
 mod watch;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::fmt::Display;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -278,6 +279,11 @@ impl<'s> Session<'s> {
         self.set_verdict(id, Outcome::Error, message.clone());
         Err(Blocked(message))
     }
+}
+
+/// A `POST` request with a body that claims to be JSON. It need not be valid.
+pub(crate) fn post(path: &str, body: impl Display) -> Request {
+    Request::new("POST", path).with_json(body.to_string())
 }
 
 /// Whether a violation of the rule is only a warning.

@@ -10,6 +10,7 @@ use counterpart_provisioner_starter::{Effect, Failure, Kind, Resource, SecretUrl
 use serde::{Deserialize, Serialize};
 use tokio::fs;
 
+use crate::file_errors::{InFile, if_found, unless};
 use crate::secrets::Secrets;
 
 /// The extension of an empty file that records that a directory has a key. It tells a lost key from
@@ -52,8 +53,7 @@ impl Directory {
         counterpart_files::ignore_unless_shared(folder, &[Self::DEFAULT_ROOT]);
         let folder = folder.canonicalize()?;
         if let Some(secrets) = &secrets {
-            mark_existing_keys(&folder, secrets)
-                .map_err(|error| Failure::in_file(&folder, &error))?;
+            mark_existing_keys(&folder, secrets).in_file(&folder)?;
         }
         Ok(Self { folder, secrets, pause })
     }
@@ -73,10 +73,7 @@ impl Directory {
     /// Without the folder, for example because a disk is not mounted, it is unknown which
     /// directories exist.
     async fn check_folder(&self) -> Result<(), Failure> {
-        fs::metadata(&self.folder)
-            .await
-            .map(drop)
-            .map_err(|error| Failure::in_file(&self.folder, &error))
+        fs::metadata(&self.folder).await.map(drop).in_file(&self.folder)
     }
 
     fn mark(&self, target: &Target) -> PathBuf {
@@ -130,14 +127,6 @@ fn parse_mode(settings: &Settings) -> Result<u32, Failure> {
     })
 }
 
-/// Accepts one kind of error.
-fn unless<T>(kind: ErrorKind, result: io::Result<T>) -> io::Result<Option<T>> {
-    match result {
-        Err(error) if error.kind() == kind => Ok(None),
-        result => result.map(Some),
-    }
-}
-
 impl Resource for Directory {
     const KIND: Kind = Kind::ManagedResource;
     const TYPE: &'static str = "directory";
@@ -169,7 +158,7 @@ impl Resource for Directory {
         fs::set_permissions(&path, Permissions::from_mode(mode)).await?;
         match settings.note {
             Some(text) => fs::write(&note, text).await?,
-            None => unless(ErrorKind::NotFound, fs::remove_file(&note).await).map(|_| ())?,
+            None => if_found(fs::remove_file(&note).await).map(|_| ())?,
         }
         if let Some(secrets) = &self.secrets {
             secrets.get_or_create(&secret_name(&target.safe_name())).await?;
@@ -182,9 +171,9 @@ impl Resource for Directory {
         self.work(target).await;
         self.check_folder().await?;
         let (path, note) = self.paths(target);
-        unless(ErrorKind::NotFound, fs::remove_dir_all(&path).await)?;
-        unless(ErrorKind::NotFound, fs::remove_file(&note).await)?;
-        unless(ErrorKind::NotFound, fs::remove_file(self.mark(target)).await)?;
+        if_found(fs::remove_dir_all(&path).await)?;
+        if_found(fs::remove_file(&note).await)?;
+        if_found(fs::remove_file(self.mark(target)).await)?;
         match &self.secrets {
             Some(secrets) => secrets.remove(&secret_name(&target.safe_name())).await,
             None => Ok(()),
@@ -195,13 +184,10 @@ impl Resource for Directory {
         let (path, note) = self.paths(target);
         self.check_folder().await?;
         self.check_key(target).await?;
-        let Some(metadata) = unless(ErrorKind::NotFound, fs::metadata(&path).await)? else {
+        let Some(metadata) = if_found(fs::metadata(&path).await)? else {
             return Ok(None);
         };
         let mode = format!("{:03o}", metadata.permissions().mode() & 0o777);
-        Ok(Some(Settings {
-            mode,
-            note: unless(ErrorKind::NotFound, fs::read_to_string(&note).await)?,
-        }))
+        Ok(Some(Settings { mode, note: if_found(fs::read_to_string(&note).await)? }))
     }
 }

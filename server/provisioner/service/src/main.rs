@@ -7,6 +7,7 @@
 mod broken;
 mod command;
 mod directory;
+mod file_errors;
 mod postgres;
 mod secrets;
 mod tofu;

@@ -1,6 +1,6 @@
 //! Generated secrets, one file for each. The operator serves the folder over HTTPS.
 
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use base64::Engine;
@@ -13,6 +13,8 @@ use ring::rand::{SecureRandom, SystemRandom};
 use ring::{digest, hmac, pbkdf2};
 use tokio::fs;
 use tokio::task::spawn_blocking;
+
+use crate::file_errors::{InFile, if_found};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Secrets {
@@ -32,7 +34,7 @@ impl Secrets {
     pub(crate) const DEFAULT_DIRECTORY: &str = "secrets";
 
     pub(crate) fn open(folder: PathBuf, url: SecretUrl) -> Result<Self, Failure> {
-        create_directory(&folder).map_err(|error| Failure::in_file(&folder, &error))?;
+        create_directory(&folder).in_file(&folder)?;
         Ok(Self { folder, url })
     }
 
@@ -64,24 +66,19 @@ impl Secrets {
     /// Reads a secret. Operators may write the file themselves.
     pub(crate) async fn read(&self, name: &str) -> Result<Stored, Failure> {
         let path = self.folder.join(name);
-        match fs::read(&path).await {
-            Ok(bytes) => Ok(match parse(&bytes) {
-                Ok(secret) => Stored::Usable(secret),
-                Err(fault) => Stored::Unusable(format!(
-                    "the file `{}` {fault}; write a secret into it, or delete it to get a new one",
-                    path.display()
-                )),
-            }),
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                // Without the folder, for example because a disk is not mounted, it is unknown
-                // which secrets exist.
-                fs::metadata(&self.folder)
-                    .await
-                    .map_err(|error| Failure::in_file(&self.folder, &error))?;
-                Ok(Stored::Missing)
-            }
-            Err(error) => Err(Failure::in_file(&path, &error)),
-        }
+        let Some(bytes) = if_found(fs::read(&path).await).in_file(&path)? else {
+            // Without the folder, for example because a disk is not mounted, it is unknown which
+            // secrets exist.
+            fs::metadata(&self.folder).await.in_file(&self.folder)?;
+            return Ok(Stored::Missing);
+        };
+        Ok(match parse(&bytes) {
+            Ok(secret) => Stored::Usable(secret),
+            Err(fault) => Stored::Unusable(format!(
+                "the file `{}` {fault}; write a secret into it, or delete it to get a new one",
+                path.display()
+            )),
+        })
     }
 
     /// Returns a secret, which is created if it does not exist: 64 hexadecimal digits.
@@ -91,9 +88,7 @@ impl Secrets {
             Stored::Unusable(reason) => Err(Failure::new(reason)),
             Stored::Missing => {
                 let secret = hex::encode(random::<32>()?);
-                self.write(name, &secret)
-                    .await
-                    .map_err(|error| Failure::in_file(&self.folder, &error))?;
+                self.write(name, &secret).await.in_file(&self.folder)?;
                 Ok(secret)
             }
         }
@@ -103,7 +98,7 @@ impl Secrets {
     pub(crate) async fn check_removable(&self, name: &str) -> Result<(), Failure> {
         let probe = self.folder.join(format!("{name}.partial"));
         let tried = async { fs::write(&probe, "").await.and(fs::remove_file(&probe).await) };
-        tried.await.map_err(|error| Failure::in_file(&self.folder, &error))
+        tried.await.in_file(&self.folder)
     }
 
     /// Removes a secret, and any copy that a killed [`write`](Self::write) left.
@@ -111,12 +106,7 @@ impl Secrets {
         let path = self.folder.join(name);
         let remove = move || {
             let removed = remove_partial_files(&path).and_then(|()| std::fs::remove_file(&path));
-            match removed {
-                Err(error) if error.kind() != ErrorKind::NotFound => {
-                    Err(Failure::in_file(&path, &error))
-                }
-                _ => Ok(()),
-            }
+            if_found(removed).map(drop).in_file(&path)
         };
         spawn_blocking(remove).await?
     }

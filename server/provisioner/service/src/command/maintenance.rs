@@ -11,6 +11,7 @@ use tokio::runtime::{Builder, Runtime};
 
 use super::backend::BackendFlags;
 use super::modules::{ModuleFlags, Surroundings};
+use crate::file_errors::InFile;
 use crate::tofu::{Export, Module};
 
 pub(super) const HELP: &str = "Use the same settings and the same working directory as for \
@@ -94,10 +95,8 @@ pub(super) struct ServedFlags {
 
 pub(super) fn import(flags: &ImportFlags, settings_file: Option<&Path>) -> CommandResult {
     let (module, target) = flags.resource.find(&flags.served, settings_file)?;
-    let bytes =
-        std::fs::read(&flags.file).map_err(|error| Failure::in_file(&flags.file, &error))?;
-    let state =
-        State::from_foreign(&bytes).map_err(|error| Failure::in_file(&flags.file, &error))?;
+    let bytes = std::fs::read(&flags.file).in_file(&flags.file)?;
+    let state = State::from_foreign(&bytes).in_file(&flags.file)?;
 
     runtime()?.block_on(module.import_state(&target, &state, flags.name.as_deref()))?;
     print(&format!(

@@ -6,7 +6,7 @@
 
 use std::fmt;
 use std::fs::File;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use counterpart_files::{create_ignored_directory, write_durably};
@@ -19,6 +19,7 @@ use tokio::fs;
 use super::pins::PinFile;
 use super::record::Record;
 use super::{LOCK_LIMIT, import_lock};
+use crate::file_errors::{InFile, if_found};
 
 /// The folder for the plans of new resources. The name of a resource ends with a digest.
 const SCRATCH: &str = "plans";
@@ -57,10 +58,10 @@ impl Instances {
     /// Creates both folders if they are missing.
     pub(crate) fn open(states: PathBuf, register: PathBuf) -> Result<Self, Failure> {
         for folder in [&states, &register] {
-            create_ignored_directory(folder).map_err(|error| Failure::in_file(folder, &error))?;
+            create_ignored_directory(folder).in_file(folder)?;
         }
         let path = states.join(KEY);
-        let key = read_or_create_key(&path).map_err(|error| Failure::in_file(&path, &error))?;
+        let key = read_or_create_key(&path).in_file(&path)?;
 
         let instances = Self { pins: PinFile::new(&states), states, register, key };
         // Resources of an earlier release can have different downloads. To choose one of them could
@@ -79,10 +80,7 @@ impl Instances {
     /// Without the folder, for example because a disk is not mounted, it is unknown which resources
     /// exist.
     pub(super) async fn check_folder(&self) -> Result<(), Failure> {
-        fs::metadata(&self.states)
-            .await
-            .map(drop)
-            .map_err(|error| Failure::in_file(&self.states, &error))
+        fs::metadata(&self.states).await.map(drop).in_file(&self.states)
     }
 
     /// The workspace for plans of new resources, so that those that are never applied leave nothing
@@ -203,19 +201,13 @@ impl Instance {
         if State::read(&self.workspace())?.is_none() {
             return Ok(());
         }
-        fs::write(&self.entry, "").await.map_err(|error| Failure::in_file(&self.entry, &error))
+        fs::write(&self.entry, "").await.in_file(&self.entry)
     }
 
     /// The entry goes first, so that a kill in between does not look like a loss.
     pub(super) async fn delete(&self) -> Result<(), Failure> {
-        if let Err(error) = fs::remove_file(&self.entry).await
-            && error.kind() != ErrorKind::NotFound
-        {
-            return Err(Failure::in_file(&self.entry, &error));
-        }
-        fs::remove_dir_all(&self.folder)
-            .await
-            .map_err(|error| Failure::in_file(&self.folder, &error))
+        if_found(fs::remove_file(&self.entry).await).in_file(&self.entry)?;
+        fs::remove_dir_all(&self.folder).await.in_file(&self.folder)
     }
 }
 
@@ -227,8 +219,7 @@ fn resource_folders(states: &Path) -> Result<Vec<PathBuf>, Failure> {
 }
 
 fn subdirectories(directory: &Path) -> Result<Vec<PathBuf>, Failure> {
-    let entries =
-        std::fs::read_dir(directory).map_err(|error| Failure::in_file(directory, &error))?;
+    let entries = std::fs::read_dir(directory).in_file(directory)?;
     Ok(entries.flatten().map(|entry| entry.path()).filter(|path| path.is_dir()).collect())
 }
 
@@ -245,5 +236,5 @@ fn read_or_create_key(path: &Path) -> io::Result<[u8; 32]> {
 }
 
 async fn exists(path: &Path) -> Result<bool, Failure> {
-    fs::try_exists(path).await.map_err(|error| Failure::in_file(path, &error))
+    fs::try_exists(path).await.in_file(path)
 }

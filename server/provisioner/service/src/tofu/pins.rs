@@ -4,13 +4,15 @@
 //! day of its first plan.
 
 use std::fs;
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use counterpart_files::write_durably;
 use counterpart_provisioner_starter::Failure;
 use counterpart_tofu::Pins;
+
+use crate::file_errors::{InFile, if_found};
 
 pub(super) struct PinFile {
     path: PathBuf,
@@ -30,13 +32,10 @@ impl PinFile {
 
     /// `None` for a type whose resources still keep their own downloads.
     pub(super) fn read(&self) -> Result<Option<Pins>, Failure> {
-        match fs::read(&self.path) {
-            Ok(bytes) => {
-                serde_json::from_slice(&bytes).map_err(|error| Failure::in_file(&self.path, &error))
-            }
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(Failure::in_file(&self.path, &error)),
-        }
+        let Some(bytes) = if_found(fs::read(&self.path)).in_file(&self.path)? else {
+            return Ok(None);
+        };
+        serde_json::from_slice(&bytes).in_file(&self.path)
     }
 
     /// Stores what a plan has used, which differs from `given` after an edit of the module. It does
@@ -51,7 +50,6 @@ impl PinFile {
 
     pub(super) fn write(&self, pins: &Pins) -> Result<(), Failure> {
         let bytes = serde_json::to_vec_pretty(pins)?;
-        write_durably(&self.path, 0o644, |file| file.write_all(&bytes))
-            .map_err(|error| Failure::in_file(&self.path, &error))
+        write_durably(&self.path, 0o644, |file| file.write_all(&bytes)).in_file(&self.path)
     }
 }

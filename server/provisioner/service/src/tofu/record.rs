@@ -2,7 +2,7 @@
 //! writes it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 use std::path::Path;
 
 use base64::Engine;
@@ -17,6 +17,7 @@ use tokio::fs;
 use tokio::task::spawn_blocking;
 
 use super::instance::Instance;
+use crate::file_errors::{InFile, if_found};
 
 const FILE: &str = "record.json";
 
@@ -64,22 +65,17 @@ impl Record {
 
     pub(super) async fn read_from(folder: &Path) -> Result<Self, Failure> {
         let path = folder.join(FILE);
-        match fs::read(&path).await {
-            Ok(bytes) => {
-                serde_json::from_slice(&bytes).map_err(|error| Failure::in_file(&path, &error))
-            }
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Self::default()),
-            Err(error) => Err(Failure::in_file(&path, &error)),
+        match if_found(fs::read(&path).await).in_file(&path)? {
+            Some(bytes) => serde_json::from_slice(&bytes).in_file(&path),
+            None => Ok(Self::default()),
         }
     }
 
     pub(super) async fn write(&self, instance: &Instance) -> Result<(), Failure> {
         let path = instance.folder.join(FILE);
         let bytes = serde_json::to_vec(self)?;
-        let write = move || {
-            write_durably(&path, 0o600, |file| file.write_all(&bytes))
-                .map_err(|error| Failure::in_file(&path, &error))
-        };
+        let write =
+            move || write_durably(&path, 0o600, |file| file.write_all(&bytes)).in_file(&path);
         spawn_blocking(write).await?
     }
 

@@ -2,10 +2,10 @@
 
 use counterpart::Uuid;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::Target;
 
 use super::backend::BackendFlags;
+use super::{checked, runtime};
 
 const HELP: &str = "\
 The provisioner only changes and removes databases that it created or adopted. Adopting a database
@@ -39,13 +39,10 @@ pub(super) struct Flags {
 }
 
 pub(super) fn run(flags: &Flags) -> CommandResult {
-    let mut check = SettingsCheck::default();
     let missing = || "`adopt` needs COUNTERPART_POSTGRES_URL (--postgres)".to_owned();
-    let postgres = check.take(flags.backend.open()?.postgres.ok_or_else(missing));
-    let postgres = check.finish(postgres)?;
+    let postgres = checked(flags.backend.open()?.postgres.ok_or_else(missing))?;
     let target = Target::new(flags.application, Some(&flags.environment), &flags.id);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let name = runtime.block_on(postgres.adopt(&target, flags.from.as_deref()))?;
+    let name = runtime()?.block_on(postgres.adopt(&target, flags.from.as_deref()))?;
     print(&format!(
         "{name} now belongs to {}/{}; removing that resource deletes it\n",
         flags.environment, flags.id

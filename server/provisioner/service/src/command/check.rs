@@ -6,10 +6,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use counterpart_process::command::CommandResult;
-use counterpart_process::settings::SettingsCheck;
 use counterpart_process::{Failure, Signal, Signals};
 use counterpart_provisioner_kit::{Format, Rule, Run, check_rules};
 use counterpart_provisioner_starter::TokenFlag;
+
+use super::{checked, runtime};
 
 const HELP: &str = "\
 The checks create, change and remove resources of one type, using names that contain `kit-`. They
@@ -84,9 +85,7 @@ fn parse_header(text: &str) -> Result<(String, String), &'static str> {
 
 pub(super) fn run(flags: Flags) -> CommandResult {
     let Flags { url, fixture, rule, mut header, token, operation_limit, timeout, format } = flags;
-    let mut check = SettingsCheck::default();
-    let token = check.take(token.read());
-    if let Some(token) = check.finish(token)?
+    if let Some(token) = checked(token.read())?
         && !header.iter().any(|(name, _)| name.eq_ignore_ascii_case("authorization"))
     {
         header.push(("Authorization".to_owned(), format!("Bearer {}", token.expose())));
@@ -114,7 +113,7 @@ pub(super) fn run(flags: Flags) -> CommandResult {
 fn stop_on_signal() -> Result<Arc<AtomicBool>, Failure> {
     let stopped = Arc::new(AtomicBool::new(false));
     let flag = stopped.clone();
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let runtime = runtime()?;
     let guard = runtime.enter();
     let mut signals = Signals::listen()?;
     drop(guard);

@@ -4,13 +4,12 @@ use std::path::{Path, PathBuf};
 
 use counterpart::Uuid;
 use counterpart_process::command::{CommandError, CommandResult, print};
-use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::{Failure, Kind, Target, default_database};
 use counterpart_tofu::State;
-use tokio::runtime::{Builder, Runtime};
 
 use super::backend::BackendFlags;
 use super::modules::{ModuleFlags, Surroundings};
+use super::{checked, runtime};
 use crate::file_errors::InFile;
 use crate::tofu::{Export, Module};
 
@@ -152,11 +151,10 @@ impl ResourceFlags {
             is_tool == self.environment.is_none()
         });
 
-        let mut check = SettingsCheck::default();
         let wrong = || "`--environment` is required for every resource except tools".to_owned();
-        let module = check.take(module.ok_or_else(wrong));
+        let module = checked(module.ok_or_else(wrong))?;
         let target = Target::new(self.application, self.environment.as_deref(), &self.id);
-        Ok((check.finish(module)?, target))
+        Ok((module, target))
     }
 }
 
@@ -177,16 +175,11 @@ impl ServedFlags {
         })?;
         modules.retain(|module| resource_type.is_none_or(|name| module.declaration.name == name));
 
-        let mut check = SettingsCheck::default();
         if modules.is_empty() {
             let named = resource_type.map(|name| format!(" with type `{}`", name.escape_debug()));
             let named = named.unwrap_or_default();
-            check.take::<()>(Err(format!("there is no `[[module]]`{named}; check `--config`")));
+            checked::<()>(Err(format!("there is no `[[module]]`{named}; check `--config`")))?;
         }
-        Ok(check.finish(Some(modules))?)
+        Ok(modules)
     }
-}
-
-pub(super) fn runtime() -> std::io::Result<Runtime> {
-    Builder::new_current_thread().enable_all().build()
 }

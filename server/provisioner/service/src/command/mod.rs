@@ -13,8 +13,9 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use counterpart_process::command::{CommandResult, exit_code, print};
-use counterpart_process::settings::ConfigFlag;
+use counterpart_process::settings::{ConfigFlag, InvalidSettings, SettingsCheck};
 use counterpart_provisioner_kit::{RULES, Rule};
+use tokio::runtime::{Builder, Runtime};
 
 /// A provisioner for directories, PostgreSQL databases and OpenTofu modules, and a conformance
 /// check for any provisioner
@@ -102,4 +103,16 @@ fn run_command(CommandLine { config, command }: CommandLine) -> CommandResult {
 
 fn parse_rule(id: &str) -> Result<&'static Rule, &'static str> {
     Rule::find(id).ok_or("no such rule; run `counterpart-provisioner explain` to list the rules")
+}
+
+/// Checks a single setting, so that a mistake ends the command like other invalid settings.
+fn checked<T>(parsed: Result<T, String>) -> Result<T, InvalidSettings> {
+    let mut check = SettingsCheck::default();
+    let setting = check.take(parsed);
+    check.finish(setting)
+}
+
+/// A runtime on the calling thread.
+fn runtime() -> std::io::Result<Runtime> {
+    Builder::new_current_thread().enable_all().build()
 }

@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use counterpart_database::with_suffix;
 use counterpart_process::command::CommandError;
 use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::{Failure, Kind};
 use counterpart_tofu::{Layout, Tofu};
 
+use super::runtime;
 use crate::secrets::Secrets;
 use crate::tofu::{Declaration, Instances, LOCK_LIMIT, Module};
 
@@ -101,7 +103,7 @@ impl ModuleFlags {
             })
         };
         let modules = declarations.into_iter().map(open).collect::<Result<Vec<_>, Failure>>()?;
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let runtime = runtime()?;
         let mut check = SettingsCheck::default();
         for module in &modules {
             check.take(runtime.block_on(module.check_declaration()));
@@ -134,11 +136,7 @@ impl ModuleFlags {
 
 /// SQLite writes further files next to the database.
 fn database_files(database: &Path) -> [PathBuf; 4] {
-    ["", "-wal", "-shm", "-journal"].map(|suffix| {
-        let mut name = database.as_os_str().to_owned();
-        name.push(suffix);
-        name.into()
-    })
+    ["", "-wal", "-shm", "-journal"].map(|suffix| with_suffix(database, suffix))
 }
 
 fn parse_limit(text: &str) -> Result<Duration, String> {

@@ -5,7 +5,8 @@ use std::path::Path;
 
 use counterpart_process::command::{CommandResult, print};
 
-use super::maintenance::{HELP, ResourceFlags, ServedFlags, runtime};
+use super::maintenance::{HELP, ResourceFlags, ServedFlags};
+use super::runtime;
 use crate::tofu::Resolutions;
 
 #[derive(Debug, clap::Args)]

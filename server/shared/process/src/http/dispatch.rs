@@ -52,18 +52,9 @@ pub(super) trait Site: Send + Sync + 'static {
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body>;
 }
 
-/// Handles the requests of all connections. Clones share their state.
+/// Handles the requests of all connections.
 #[derive(Debug)]
-pub(super) struct Dispatcher<S>(Arc<Inner<S>>);
-
-impl<S> Clone for Dispatcher<S> {
-    fn clone(&self) -> Self {
-        Self(self.0.clone())
-    }
-}
-
-#[derive(Debug)]
-struct Inner<S> {
+pub(super) struct Dispatcher<S> {
     site: S,
     /// One permit per operation that may run at the same time.
     operations: Semaphore,
@@ -73,29 +64,29 @@ struct Inner<S> {
 impl<S: Site> Dispatcher<S> {
     pub(super) fn new(site: S) -> Self {
         let operations = Semaphore::new(site.limits().requests);
-        Self(Arc::new(Inner { site, operations, is_draining: AtomicBool::new(false) }))
+        Self { site, operations, is_draining: AtomicBool::new(false) }
     }
 
     fn limits(&self) -> &Limits {
-        self.0.site.limits()
+        self.site.limits()
     }
 
     /// Makes `/readyz` report that the server is shutting down.
     pub(super) fn start_draining(&self) {
-        self.0.is_draining.store(true, Ordering::Relaxed);
+        self.is_draining.store(true, Ordering::Relaxed);
     }
 
-    pub(super) async fn handle(self, mut request: Request<Body>) -> Response<Body> {
+    pub(super) async fn handle(self: Arc<Self>, mut request: Request<Body>) -> Response<Body> {
         let since = Instant::now();
         let id = request_id::assign(request.headers_mut());
         let method = request.method().clone();
         let mut response = self.dispatch(request).await;
-        if let Some(base) = self.0.site.problem_type_base() {
+        if let Some(base) = self.site.problem_type_base() {
             response = base.apply_to_response(response).await;
         }
         response.headers_mut().insert(REQUEST_ID, id);
         let duration = since.elapsed();
-        self.0.site.metrics().requests.count(log_response(&method, &response, duration), duration);
+        self.site.metrics().requests.count(log_response(&method, &response, duration), duration);
         response
     }
 
@@ -107,16 +98,15 @@ impl<S: Site> Dispatcher<S> {
                 "the header section is too large",
             );
         }
-        if let Some(page) = self.0.site.find_page(&request) {
+        if let Some(page) = self.site.find_page(&request) {
             return self.page(request, page).await;
         }
         // On a connection beyond the limit, only the operator pages work.
         let is_beyond_limit = request.extensions().get::<Overloaded>().is_some();
-        if !is_beyond_limit && self.0.site.has_own_limits(&request) {
-            return self.0.site.handle(request).await;
+        if !is_beyond_limit && self.site.has_own_limits(&request) {
+            return self.site.handle(request).await;
         }
-        let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| !is_beyond_limit)
-        else {
+        let Some(_permit) = self.operations.try_acquire().ok().filter(|_| !is_beyond_limit) else {
             let mut response = self.error_response(
                 &request,
                 ServiceError::Overloaded,
@@ -140,7 +130,7 @@ impl<S: Site> Dispatcher<S> {
             response.headers_mut().insert(ALLOW, HeaderValue::from_static("GET, HEAD"));
             return response;
         }
-        let mut response = self.0.site.page(page, self.0.is_draining.load(Ordering::Relaxed)).await;
+        let mut response = self.site.page(page, self.is_draining.load(Ordering::Relaxed)).await;
         if has_body(&request) {
             close_connection(&mut response);
         }
@@ -150,11 +140,11 @@ impl<S: Site> Dispatcher<S> {
     async fn operation(&self, request: Request<Body>) -> Response<Body> {
         let timeout = self.limits().request_timeout.saturating_add(GRACE);
         let path = request.uri().path().to_owned();
-        let Ok(mut response) = tokio::time::timeout(timeout, self.0.site.handle(request)).await
+        let Ok(mut response) = tokio::time::timeout(timeout, self.site.handle(request)).await
         else {
             tracing::error!("an operation exceeded its deadline");
             let detail = "the server took too long to respond; try again later";
-            return self.0.site.error_response(ServiceError::Overloaded, &path, detail);
+            return self.site.error_response(ServiceError::Overloaded, &path, detail);
         };
         if response.status() == StatusCode::REQUEST_TIMEOUT {
             close_connection(&mut response);
@@ -169,7 +159,7 @@ impl<S: Site> Dispatcher<S> {
         error: ServiceError,
         detail: &str,
     ) -> Response<Body> {
-        let mut response = self.0.site.error_response(error, request.uri().path(), detail);
+        let mut response = self.site.error_response(error, request.uri().path(), detail);
         if has_body(request) {
             close_connection(&mut response);
         }

@@ -8,6 +8,7 @@ use super::routes::Routes;
 use crate::metrics::Metrics;
 use axum::Router;
 use counterpart::server::{ConnectionLimits, serve_connections};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
@@ -110,7 +111,7 @@ impl HttpServerBuilder {
         let limits = self.connection_limits(site.limits());
 
         let (drain, drained) = oneshot::channel();
-        let dispatcher = Dispatcher::new(site);
+        let dispatcher = Arc::new(Dispatcher::new(site));
         let draining = dispatcher.clone();
         let shutdown = async move {
             let _ = drained.await;

@@ -1,12 +1,15 @@
 //! Errors of a lock on one subject in a database, such as an application or a stack.
 
-use std::fmt;
-
 /// Why a process does not have the lock of a subject.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum LockError {
     /// Another process holds the lock.
+    #[error(
+        "another process is working on `{subject}`{}; try again once it finishes, or pass \
+         `--lock-timeout`",
+        .holder.as_ref().map_or_default(|holder| format!(", run by {holder}"))
+    )]
     Held {
         /// What the lock protects.
         subject: String,
@@ -14,11 +17,18 @@ pub enum LockError {
         holder: Option<String>,
     },
     /// The lock has ended with its connection, and another process has locked the subject since.
+    #[error(
+        "lost the connection that held the lock on `{subject}`, and another process has taken over"
+    )]
     TakenOver {
         /// What the lock protects.
         subject: String,
     },
     /// The lock has ended with its connection, and could not be taken again.
+    #[error(
+        "lost the connection that held the lock on `{subject}`, and failed to reacquire the lock: \
+         {reason}"
+    )]
     Lost {
         /// What the lock protects.
         subject: String,
@@ -26,33 +36,3 @@ pub enum LockError {
         reason: String,
     },
 }
-
-impl fmt::Display for LockError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Held { subject, holder } => {
-                write!(f, "another process is working on `{subject}`")?;
-                if let Some(holder) = holder {
-                    write!(f, ", run by {holder}")?;
-                }
-                f.write_str("; try again once it finishes, or pass `--lock-timeout`")
-            }
-            Self::TakenOver { subject } => {
-                write!(
-                    f,
-                    "lost the connection that held the lock on `{subject}`, and another process \
-                     has taken over"
-                )
-            }
-            Self::Lost { subject, reason } => {
-                write!(
-                    f,
-                    "lost the connection that held the lock on `{subject}`, and failed to \
-                     reacquire the lock: {reason}"
-                )
-            }
-        }
-    }
-}
-
-impl std::error::Error for LockError {}

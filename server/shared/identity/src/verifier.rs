@@ -55,15 +55,6 @@ impl TokenVerifier {
         })
     }
 
-    /// Returns the caller of a request, or why the request is not authenticated. It uses only the
-    /// keys that are in force.
-    pub fn authenticate(&self, bearer: Option<&Token>) -> Result<Caller, Unauthenticated> {
-        let token =
-            bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
-        self.verify(token.reveal(), SystemTime::now())
-            .map_err(|error| Unauthenticated::new(error.to_string()))
-    }
-
     /// Verifies signature and claims of a token at the given time.
     pub fn verify(&self, token: &str, now: SystemTime) -> Result<Caller, TokenError> {
         self.verify_with_claims(token, now).map(|verified| verified.caller)

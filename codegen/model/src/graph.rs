@@ -1,7 +1,5 @@
 //! Finds the cycles of a graph and orders its nodes, without recursion.
 
-use std::collections::{HashMap, HashSet};
-
 /// Returns strongly connected components with more than one node, and single nodes with an edge to
 /// themselves. Nodes are in ascending order.
 pub fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
@@ -16,11 +14,10 @@ pub fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
 /// This is Kosaraju's algorithm: the node that a search leaves last shares its component with all
 /// remaining nodes that lead to it.
 pub fn components(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
-    let mut remaining: HashMap<usize, Vec<usize>> =
-        nodes.iter().map(|node| (*node, Vec::new())).collect();
+    let mut remaining = slots(nodes, edges, &Vec::new());
     for node in nodes {
         for next in edges.get(*node).into_iter().flatten() {
-            if let Some(predecessors) = remaining.get_mut(next) {
+            if let Some(Some(predecessors)) = remaining.get_mut(*next) {
                 predecessors.push(*node);
             }
         }
@@ -31,7 +28,7 @@ pub fn components(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
         let mut component = Vec::new();
         let mut waiting = vec![root];
         while let Some(node) = waiting.pop() {
-            if let Some(predecessors) = remaining.remove(&node) {
+            if let Some(predecessors) = remaining.get_mut(node).and_then(Option::take) {
                 component.push(node);
                 waiting.extend(predecessors);
             }
@@ -53,11 +50,11 @@ pub fn contained_first(edges: &[Vec<usize>]) -> Vec<usize> {
 /// Returns `nodes` in the order that a depth-first search leaves them, ignoring all other nodes.
 fn post_order(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<usize> {
     let mut order = Vec::with_capacity(nodes.len());
-    let mut unvisited: HashSet<usize> = nodes.iter().copied().collect();
+    let mut unvisited = slots(nodes, edges, &());
     for start in nodes {
         let mut path = vec![(*start, 0)];
         while let Some((node, next)) = path.pop() {
-            if next == 0 && !unvisited.remove(&node) {
+            if next == 0 && unvisited.get_mut(node).and_then(Option::take).is_none() {
                 continue;
             }
             match edges.get(node).and_then(|inner| inner.get(next)) {
@@ -67,4 +64,16 @@ fn post_order(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<usize> {
         }
     }
     order
+}
+
+/// Returns a slot for each node of the graph, which only has a value for `nodes`. Hashing instead
+/// would slow down the many searches of a large cycle in an unoptimized build script.
+fn slots<T: Clone>(nodes: &[usize], edges: &[Vec<usize>], value: &T) -> Vec<Option<T>> {
+    let mut slots = vec![None; edges.len()];
+    for node in nodes {
+        if let Some(slot) = slots.get_mut(*node) {
+            *slot = Some(value.clone());
+        }
+    }
+    slots
 }

@@ -1,6 +1,8 @@
 //! The names of HTTP statuses.
 
 /// The reason phrase in the IANA registry.
+///
+/// The emitter names a runtime type after each error status here, unless it lists it as rare.
 pub const fn reason_phrase(status: u16) -> Option<&'static str> {
     Some(match status {
         100 => "Continue",

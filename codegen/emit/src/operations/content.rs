@@ -173,7 +173,7 @@ fn describes_whole_events(ty: &Type, types: &Types) -> bool {
         let members = types.members_of(types.behind(ty));
         Content::is_event_wrapper(members.iter().map(|member| member.name.wire.as_str()))
     };
-    let variants = types.definition_of(ty).map_or_default(|definition| definition.shape.variants());
+    let variants = types.shape_of(ty).map_or_default(Shape::variants);
     if variants.is_empty() { is_event(ty) } else { variants.iter().any(|one| is_event(&one.ty)) }
 }
 

@@ -184,10 +184,7 @@ impl<'a> Schemas<'a> {
     pub(super) fn resolved(&self, ty: &'a Type) -> Resolved<'a> {
         let types = &self.contract.types;
         let ty = types.target(ty);
-        match types.definition_of(ty) {
-            Some(definition) => Resolved::Shape(&definition.shape),
-            None => Resolved::Type(ty),
-        }
+        types.shape_of(ty).map_or(Resolved::Type(ty), Resolved::Shape)
     }
 }
 

@@ -19,7 +19,11 @@ impl Scanner<'_> {
         self.at += scan::number_len(self.rest()).unwrap_or_default();
         match self.peek() {
             Some(byte) if byte.is_ascii_alphanumeric() || byte == b'.' || byte == b'_' => {
+                // An exponent's sign would end the token early.
                 let end = self.token_end();
+                let has_sign =
+                    self.text.get(end..).is_some_and(|rest| rest.starts_with(['+', '-']));
+                let end = end + usize::from(has_sign);
                 let text = self.text.get(start..end).unwrap_or_default();
                 Err(self.fault(
                     start,

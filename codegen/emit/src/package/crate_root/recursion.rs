@@ -91,7 +91,11 @@ fn shape_edges(shape: &Shape) -> Vec<Edge> {
                 add(values, VEC_OR_BTREE_MAP);
             }
         }
-        _ => shape.parts().into_iter().for_each(|ty| add(ty, 0)),
+        Shape::Tagged(_)
+        | Shape::Untagged(_)
+        | Shape::Newtype(_)
+        | Shape::Alias(_)
+        | Shape::Enum(_) => shape.parts().into_iter().for_each(|ty| add(ty, 0)),
     }
     edges
 }

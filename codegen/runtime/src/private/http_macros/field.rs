@@ -16,33 +16,22 @@ macro_rules! __rule {
             .form_variant(Some(0))
             .$presence()
     };
-    ($presence:ident $type:ty; form($media:literal, $fields:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Form($fields)) };
-    ($presence:ident $type:ty; xml($media:literal, $document:expr $(,)?)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Xml($document)) };
-    ($presence:ident $type:ty; text($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::text()$(.$how())*) };
-    ($presence:ident $type:ty; bytes $($rest:tt)*) => { $crate::message::Parameter::body(&[$crate::__media!(; bytes $($rest)*)]).$presence() };
-    ($presence:ident $type:ty; lines($media:literal) $(.$how:ident())*) => { $crate::__rule!(@ $presence $media $crate::message::Format::Lines) };
-    ($presence:ident $type:ty; empty($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Empty) };
-    ($presence:ident $type:ty; events($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: false }) };
-    ($presence:ident $type:ty; events($media:literal).plain()) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: true }) };
-    ($presence:ident $type:ty; events($media:literal) $(.$how:ident())+) => { $crate::__rule!($presence $type; events($media)) };
-    ($presence:ident $type:ty; multipart($media:literal)) => {
-        $crate::__rule!(@ $presence $media $crate::message::Format::Multipart(<$type as $crate::message::Multipart>::PARTS))
-    };
     ($presence:ident $type:ty; choice) => {
         $crate::message::Parameter::body(<$type as $crate::message::Choice>::MEDIA)
             .form_variant(<$type as $crate::message::Choice>::FORM_VARIANT)
             .$presence()
     };
     ($presence:ident $type:ty; status) => { $crate::message::Parameter::status() };
-    ($presence:ident $type:ty; $place:ident($wire:literal) $(.$how:ident($($arg:expr),* $(,)?))*) => {
-        $crate::message::Parameter::$place($wire)$(.$how($($arg),*))*.$presence()
-    };
-    (@ $presence:ident $media:literal $format:expr) => {
-        $crate::message::Parameter::body(&[$crate::message::Media::new($media, $format)]).$presence()
+    ($presence:ident $type:ty; path $($call:tt)*) => { $crate::message::Parameter::path $($call)*.$presence() };
+    ($presence:ident $type:ty; query $($call:tt)*) => { $crate::message::Parameter::query $($call)*.$presence() };
+    ($presence:ident $type:ty; header $($call:tt)*) => { $crate::message::Parameter::header $($call)*.$presence() };
+    ($presence:ident $type:ty; cookie $($call:tt)*) => { $crate::message::Parameter::cookie $($call)*.$presence() };
+    ($presence:ident $type:ty; $($content:tt)*) => {
+        $crate::message::Parameter::body(&[$crate::__media!($type; $($content)*)]).$presence()
     };
 }
 
-/// The media type of a variant.
+/// The media type of a body, or of one of its variants.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __media {

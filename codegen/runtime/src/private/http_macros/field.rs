@@ -58,10 +58,11 @@ macro_rules! __read {
     ($r:ident $presence:ident; json $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => {
         match $r.content() { Some(value) => value.$read($($($arg)*)?), None => None }
     };
+    // These formats have already been converted to JSON.
     ($r:ident $presence:ident; json_or_form $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
-    ($r:ident $presence:ident; form $at:tt; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
-    ($r:ident $presence:ident; xml $at:tt; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
-    ($r:ident $presence:ident; text $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => { $crate::__read!(@ $r content $read $(($($arg)*))?) };
+    ($r:ident $presence:ident; form $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
+    ($r:ident $presence:ident; xml $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
+    ($r:ident $presence:ident; text $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
     ($r:ident $presence:ident; bytes $at:tt $(.length($range:expr))?;) => { $r.bytes() };
     ($r:ident $presence:ident; lines $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.lines(|value| value.$read($($($arg)*)?)) };
     ($r:ident $presence:ident; lines $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
@@ -81,9 +82,6 @@ macro_rules! __read {
     };
     ($r:ident $presence:ident; $place:ident $at:tt $(.$how:ident $how_arg:tt)*; $read:ident $(($($arg:tt)*))?) => {
         match $r.$presence() { Some(value) => value.$read($($($arg)*)?), None => None }
-    };
-    (@ $r:ident $ask:ident $read:ident $(($($arg:tt)*))?) => {
-        match $r.$ask() { Some(value) => value.$read($($($arg)*)?), None => None }
     };
 }
 

@@ -128,15 +128,12 @@ macro_rules! __write {
     ($w:ident required; choice; $value:expr) => { $crate::message::Write::write($value, $w) };
     ($w:ident required; empty($media:literal); $value:expr) => { $w.nothing($media) };
     ($w:ident $($presence:ident)?; status; $value:expr) => { $w.status(*$value) };
-    ($w:ident $presence:ident; path $($rest:tt)*) => { $crate::__write!(@ $w $presence path $($rest)*) };
-    ($w:ident $presence:ident; query $($rest:tt)*) => { $crate::__write!(@ $w $presence query $($rest)*) };
-    ($w:ident $presence:ident; header $($rest:tt)*) => { $crate::__write!(@ $w $presence header $($rest)*) };
-    ($w:ident $presence:ident; cookie $($rest:tt)*) => { $crate::__write!(@ $w $presence cookie $($rest)*) };
+    // Only headers get here, since `__write_request_field!` writes the parameters of requests.
+    ($w:ident $presence:ident; header($wire:literal) $(.$how:ident($($arg:expr),* $(,)?))*; $value:expr) => {
+        $w.header_field(&const { $crate::message::Parameter::header($wire)$(.$how($($arg),*))* }, $value)
+    };
     ($w:ident optional; $place:ident $(($($at:tt)*))? $(.$how:ident())*; $value:expr) => {
         if let Some(value) = $value { $crate::__write!($w required; $place $(($($at)*))? $(.$how())*; value) }
-    };
-    (@ $w:ident $presence:ident $place:ident($wire:literal) $(.$how:ident($($arg:expr),* $(,)?))*; $value:expr) => {
-        $w.header_field(&const { $crate::message::Parameter::$place($wire)$(.$how($($arg),*))* }, $value)
     };
 }
 

@@ -112,9 +112,11 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
             let is_text = matches!(types.behind(ty), Type::Text(_));
             let framing = if is_text { Framing::json().plain() } else { Framing::json() };
             let framing = if media.has_quoted_strings { framing.quoted() } else { framing };
-            Some(BodyStream::Events(reader.framed_events(framing, FIRST)?, ty.clone()))
+            Some(BodyStream::Events(reader.events(framing, FIRST)?, ty.clone()))
         }
-        Content::JsonLines(ty) => Some(BodyStream::Lines(reader.lines(FIRST)?, ty.clone())),
+        Content::JsonLines(ty) => {
+            Some(BodyStream::Lines(reader.lines(&Framing::json(), FIRST)?, ty.clone()))
+        }
         Content::Empty => None,
     }
 }

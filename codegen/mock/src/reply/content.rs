@@ -3,7 +3,7 @@
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
-use counterpart::message::{Draft, Format};
+use counterpart::message::{Draft, Format, Framing};
 use counterpart::{Body, Event, Events, Json, Lines};
 use counterpart_core::media_type::essence;
 use counterpart_document::load::Node;
@@ -256,9 +256,10 @@ impl Payload {
                 let event = |item: &Json| Event { name: name.clone(), ..Event::from(item.clone()) };
                 let events: Vec<Event<Json>> = items.iter().map(event).collect();
                 let events = Events::new(Ready(events.into_iter()));
+                let framing = if *plain { Framing::json().plain() } else { Framing::json() };
                 draft.events(
                     media_type,
-                    *plain,
+                    framing,
                     &if *ends_with_done { events.with_done() } else { events },
                 );
             }

@@ -212,28 +212,14 @@ impl<'t> Reader<'t> {
     /// The content as server-sent events.
     pub fn events<T: 'static>(
         &mut self,
-        plain: bool,
-        read: fn(Value<'_>) -> Option<T>,
-    ) -> Option<Events<T>> {
-        self.framed_events(if plain { Framing::json().plain() } else { Framing::json() }, read)
-    }
-
-    /// The content as server-sent events with any framing.
-    pub fn framed_events<T: 'static>(
-        &mut self,
         framing: Framing<T>,
         read: fn(Value<'_>) -> Option<T>,
     ) -> Option<Events<T>> {
         self.bytes().map(|body| Events::read(body, framing, self.items(read)))
     }
 
-    /// The content as JSON lines.
-    pub fn lines<T: 'static>(&mut self, read: fn(Value<'_>) -> Option<T>) -> Option<Lines<T>> {
-        self.framed_lines(&Framing::json(), read)
-    }
-
     /// The content as JSON lines, which `framing` may describe as lists.
-    pub fn framed_lines<T: 'static>(
+    pub fn lines<T: 'static>(
         &mut self,
         framing: &Framing<T>,
         read: fn(Value<'_>) -> Option<T>,

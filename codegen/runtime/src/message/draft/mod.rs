@@ -299,20 +299,6 @@ impl Draft {
     pub fn events<T: Encode + 'static>(
         &mut self,
         media_type: &'static str,
-        plain: bool,
-        events: &Events<T>,
-    ) {
-        self.framed_events(
-            media_type,
-            if plain { Framing::json().plain() } else { Framing::json() },
-            events,
-        );
-    }
-
-    /// Sends server-sent events with any framing.
-    pub fn framed_events<T: Encode + 'static>(
-        &mut self,
-        media_type: &'static str,
         framing: Framing<T>,
         events: &Events<T>,
     ) {

@@ -64,14 +64,11 @@ macro_rules! __read {
     ($r:ident $presence:ident; xml $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
     ($r:ident $presence:ident; text $($rest:tt)*) => { $crate::__read!($r $presence; json $($rest)*) };
     ($r:ident $presence:ident; bytes $at:tt $(.length($range:expr))?;) => { $r.bytes() };
-    ($r:ident $presence:ident; lines $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.lines(|value| value.$read($($($arg)*)?)) };
-    ($r:ident $presence:ident; lines $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
-        $r.framed_lines(&$crate::message::Framing::json()$(.$how())+, |value| value.$read($($($arg)*)?))
+    ($r:ident $presence:ident; lines $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => {
+        $r.lines(&$crate::message::Framing::json()$(.$how())*, |value| value.$read($($($arg)*)?))
     };
-    ($r:ident $presence:ident; events $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.events(false, |value| value.$read($($($arg)*)?)) };
-    ($r:ident $presence:ident; events $at:tt.plain(); $read:ident $(($($arg:tt)*))?) => { $r.events(true, |value| value.$read($($($arg)*)?)) };
-    ($r:ident $presence:ident; events $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
-        $r.framed_events($crate::message::Framing::json()$(.$how())+, |value| value.$read($($($arg)*)?))
+    ($r:ident $presence:ident; events $at:tt $(.$how:ident())*; $read:ident $(($($arg:tt)*))?) => {
+        $r.events($crate::message::Framing::json()$(.$how())*, |value| value.$read($($($arg)*)?))
     };
     ($r:ident $presence:ident; multipart $at:tt;) => { $r.multipart($crate::message::Read::read) };
     ($r:ident $presence:ident; choice;) => { $r.choice($crate::message::Read::read) };
@@ -117,10 +114,8 @@ macro_rules! __write {
     ($w:ident required; text($media:literal) $(.$how:ident())*; $value:expr) => { $w.text($media, $value) };
     ($w:ident required; bytes($media:literal) $(.length($range:expr))?; $value:expr) => { $w.bytes($media, $value) };
     ($w:ident required; lines($media:literal) $(.$how:ident())*; $value:expr) => { $w.lines($media, $value) };
-    ($w:ident required; events($media:literal); $value:expr) => { $w.events($media, false, $value) };
-    ($w:ident required; events($media:literal).plain(); $value:expr) => { $w.events($media, true, $value) };
-    ($w:ident required; events($media:literal) $(.$how:ident())+; $value:expr) => {
-        $w.framed_events($media, $crate::message::Framing::json()$(.$how())+, $value)
+    ($w:ident required; events($media:literal) $(.$how:ident())*; $value:expr) => {
+        $w.events($media, $crate::message::Framing::json()$(.$how())*, $value)
     };
     ($w:ident required; multipart($media:literal); $value:expr) => {
         $w.multipart($media, |parts| $crate::message::WriteParts::write_parts($value, parts))

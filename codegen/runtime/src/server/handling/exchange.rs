@@ -73,7 +73,10 @@ impl<'a> Exchange<'a> {
     }
 
     /// Like [`respond_by`](Self::respond_by), for code that has no adapter.
-    pub fn respond<Q, W, R, E, F>(self, handler: impl FnOnce(Call<W>, Q) -> F) -> HandlerFuture<'a>
+    pub fn respond<Q, W, R, E, F>(
+        mut self,
+        handler: impl FnOnce(Call<W>, Q) -> F,
+    ) -> HandlerFuture<'a>
     where
         Q: Read,
         W: Witness,
@@ -81,30 +84,13 @@ impl<'a> Exchange<'a> {
         E: Write + Response + Read,
         F: Future<Output = Result<R, Failure<E>>> + Send + 'a,
     {
-        self.respond_with(handler, |response| response)
-    }
-
-    /// Like [`respond`](Self::respond), for a handler that returns a body, which `wrap` puts into
-    /// the response.
-    pub fn respond_with<Q, W, B, R, E, F, G>(
-        mut self,
-        handler: impl FnOnce(Call<W>, Q) -> F,
-        wrap: G,
-    ) -> HandlerFuture<'a>
-    where
-        Q: Read,
-        W: Witness,
-        R: Write + Response + Read,
-        E: Write + Response + Read,
-        F: Future<Output = Result<B, Failure<E>>> + Send + 'a,
-        G: Fn(B) -> R + Send + 'a,
-    {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
         let Some(request) = request else { return reject(None) };
-        let encode =
-            move |context: &Context, result: F::Output| encode_result(context, result, &wrap);
+        let encode = |context: &Context, result: F::Output| {
+            encode_result(context, result, std::convert::identity)
+        };
         Box::pin(Responding { outcome: handler(call, request), context: self.context, encode })
     }
 

@@ -4,8 +4,8 @@
 //! stays undocumented.
 
 use super::decoding::{Decoding, Refusal, is_web_page, sentences};
-use super::error::UndocumentedResponse;
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
+use super::reply::RawResponse;
 use crate::json::{DecodeError, Kind, Mode, Value};
 use crate::message::media::{choose_lenient, essence, is_json};
 use crate::message::reader::Faults;
@@ -64,7 +64,7 @@ pub(crate) enum Mismatch {
 
 impl ExpectedResponses {
     #[cold]
-    pub(super) fn mismatch(self, response: &UndocumentedResponse) -> Mismatch {
+    pub(super) fn mismatch(self, response: &RawResponse) -> Mismatch {
         let head = &Head::new(response.status, response.headers.clone());
         let violations = self.tolerated.and_then(|types| {
             Unlisted { head, body: &response.body, expected: self, types, default: None }

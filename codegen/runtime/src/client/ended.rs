@@ -1,9 +1,7 @@
 //! From the start of a call to its decoded result.
 
 use super::closest::Mismatch;
-use super::error::{
-    Cause, DecodeFailure, Error, Report, StoredProblem, UndocumentedResponse, overlay_for_events,
-};
+use super::error::{Cause, Error, Report, StoredProblem, overlay_for_events};
 use super::incoming::{ExpectedResponses, Head, Incoming, Side};
 use super::reply::{RawResponse, Reply};
 use super::resume::{CallSummary, SentId};
@@ -111,10 +109,11 @@ impl EndedCall {
             && self.circumstances.is_redirected_write(head.status)
             && !spec.fields.iter().any(|field| field.is_passed)
         {
-            let response = UndocumentedResponse {
+            let response = RawResponse {
                 status: head.status,
                 headers: std::mem::take(&mut head.headers),
                 body: std::mem::take(body),
+                code: None,
             };
             self.outcome = Err(Cause::Undocumented(Box::new(response)));
         }
@@ -190,7 +189,7 @@ impl Circumstances {
     }
 
     /// Returns true for an error without the body that `default` promises for every status.
-    fn is_bare_error(&self, DecodeFailure { status, body, .. }: &DecodeFailure) -> bool {
+    fn is_bare_error(&self, RawResponse { status, body, .. }: &RawResponse) -> bool {
         let mut media = self.expected.covering(status.as_u16()).flat_map(|one| one.spec.media());
         status.as_u16() >= 400
             && body.is_empty()
@@ -211,9 +210,9 @@ impl Circumstances {
             _ => Mismatch::Label,
         };
         let is_bare_error =
-            matches!(failure, Cause::Decode(failure) if self.is_bare_error(failure));
+            matches!(failure, Cause::Decode(failure) if self.is_bare_error(&failure.response));
 
-        let response = RawResponse::of_failure(failure);
+        let response = failure.response().cloned();
         let overlay = self.unfinished_head.take().and_then(|head| overlay_for_events(&head));
         let mut report = self.report(response);
         report.mismatch = mismatch;

@@ -5,7 +5,8 @@ use super::closest::{Match, ResponseTypes, Unlisted};
 use super::compressed::{self, Decompressor};
 use super::decoded_limit::{DecodedLimit, Exceeded, within};
 use super::decoding::{Decoding, Refusal, Visit, sentences};
-use super::error::{Cause, DecodeFailure, UndocumentedResponse};
+use super::error::{Cause, DecodeFailure};
+use super::reply::RawResponse;
 use crate::json::{Mode, Value, error_text};
 use crate::message::body::Body;
 use crate::message::call_name::CallName;
@@ -247,12 +248,7 @@ impl Awaited {
             .closest();
         }
         let Some((candidate, media)) = found else {
-            let Head { status, headers, .. } = self.head;
-            return Err(Cause::Undocumented(Box::new(UndocumentedResponse {
-                status,
-                headers,
-                body,
-            })));
+            return Err(Cause::Undocumented(Box::new(RawResponse::without_code(self.head, body))));
         };
         let Self { head, expected, .. } = self;
         match expected.receive((candidate, media), &head, &body) {
@@ -341,9 +337,8 @@ fn undecoded(
     error: Option<crate::json::DecodeError>,
     body: Bytes,
 ) -> Box<DecodeFailure> {
-    let Head { status, headers, .. } = head;
-    sentences.extend(compressed::hint(&headers, &body));
-    Box::new(DecodeFailure { status, headers, sentences, error, body })
+    sentences.extend(compressed::hint(&head.headers, &body));
+    Box::new(DecodeFailure { response: RawResponse::without_code(head, body), sentences, error })
 }
 
 fn too_large(head: Head, exceeded: Exceeded, body: Bytes) -> Cause {

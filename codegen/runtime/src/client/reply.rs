@@ -1,7 +1,6 @@
 //! A response as it arrived, next to its decoded value.
 
-use super::error::Cause;
-use super::incoming::Incoming;
+use super::incoming::{Head, Incoming};
 use crate::message::show::{HeaderNames, Length};
 use bytes::Bytes;
 use http::header::{CONTENT_TYPE, LOCATION};
@@ -63,6 +62,7 @@ impl<R> fmt::Debug for Reply<R> {
 pub(crate) struct RawResponse {
     pub(crate) status: StatusCode,
     pub(crate) headers: HeaderMap,
+    /// Empty for a stream.
     pub(crate) body: Bytes,
     /// The code of a coded problem.
     pub(crate) code: Option<&'static str>,
@@ -78,10 +78,8 @@ impl RawResponse {
         }
     }
 
-    /// `None` if no complete response has arrived.
-    pub(crate) fn of_failure(cause: &Cause) -> Option<Self> {
-        let (status, headers, body) = cause.response()?;
-        Some(Self { status, headers: headers.clone(), body: body.clone(), code: None })
+    pub(super) fn without_code(head: Head, body: Bytes) -> Self {
+        Self { status: head.status, headers: head.headers, body, code: None }
     }
 
     /// Writes the response in the format of `curl -i`.

@@ -307,6 +307,6 @@ fn after_sending(cause: Cause) -> Cause {
 pub(crate) fn head(outcome: &Outcome) -> Option<(StatusCode, &HeaderMap)> {
     match outcome {
         Ok(incoming) => Some((incoming.head.status, &incoming.head.headers)),
-        Err(cause) => cause.response().map(|(status, headers, _)| (status, headers)),
+        Err(cause) => cause.response().map(|response| (response.status, &response.headers)),
     }
 }

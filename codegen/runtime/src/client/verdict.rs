@@ -196,7 +196,7 @@ fn effect(outcome: &Outcome, problems: &[ResponseSpec]) -> Effect {
         Ok(incoming) => effect_of_unknown_problem(incoming.head.status, problems),
         Err(Cause::Transport(error)) if !error.is_not_sent() => Effect::Unknown,
         Err(cause) => match cause.response() {
-            Some((status, ..)) => effect_of_unknown_problem(status, problems),
+            Some(response) => effect_of_unknown_problem(response.status, problems),
             None => Effect::None,
         },
     }

@@ -2,37 +2,32 @@
 
 use super::report::LONGEST_VIOLATIONS;
 use crate::client::closest::Mismatch;
+use crate::client::reply::RawResponse;
 use crate::client::server_message::one_line;
 use crate::json::{DecodeError, Tape, Value};
 use crate::message::media::essence;
 use crate::message::plain_text;
-use bytes::Bytes;
+use http::StatusCode;
 use http::header::CONTENT_TYPE;
-use http::{HeaderMap, StatusCode};
 use std::fmt;
-
-/// A response that the contract does not document.
-pub(crate) struct UndocumentedResponse {
-    pub(crate) status: StatusCode,
-    pub(crate) headers: HeaderMap,
-    pub(crate) body: Bytes,
-}
 
 /// A response whose content violates the contract.
 pub(crate) struct DecodeFailure {
-    pub(crate) status: StatusCode,
-    pub(crate) headers: HeaderMap,
+    pub(crate) response: RawResponse,
     /// The violations, one sentence each. If a tolerant client accepts the response, a last
     /// sentence says so.
     pub(crate) sentences: Vec<String>,
     /// The error that decoding the body returned.
     pub(crate) error: Option<DecodeError>,
-    /// Empty for a stream.
-    pub(crate) body: Bytes,
 }
 
-impl UndocumentedResponse {
-    pub(super) fn write(&self, mismatch: &Mismatch, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl RawResponse {
+    /// Writes why the response counts as undocumented.
+    pub(super) fn write_mismatch(
+        &self,
+        mismatch: &Mismatch,
+        f: &mut fmt::Formatter<'_>,
+    ) -> fmt::Result {
         let media_type = match mismatch {
             Mismatch::Status => None,
             Mismatch::Label => self.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()),
@@ -64,7 +59,7 @@ impl fmt::Display for DecodeFailure {
         write!(
             f,
             "the response {} violates the contract: {}",
-            self.status,
+            self.response.status,
             self.sentences.join("; ")
         )
     }

@@ -1,12 +1,11 @@
 //! The reason why a call, a list, a stream or a wait has failed.
 
-use super::{DecodeFailure, ErrorKind, StoredProblem, TransportError, UndocumentedResponse};
+use super::{DecodeFailure, ErrorKind, StoredProblem, TransportError};
 use crate::client::paging::PageError;
+use crate::client::reply::RawResponse;
 use crate::client::resume::EventsError;
 use crate::client::span::CallName;
 use crate::message::body::BodyError;
-use bytes::Bytes;
-use http::{HeaderMap, StatusCode};
 use std::error::Error;
 
 /// What went wrong. The step that fails creates it, and it ends up in an [`Error`](super::Error).
@@ -18,7 +17,8 @@ pub(crate) enum Cause {
     InvalidRequest(Vec<String>),
     /// No complete response has arrived.
     Transport(TransportError),
-    Undocumented(Box<UndocumentedResponse>),
+    /// The contract does not document this response.
+    Undocumented(Box<RawResponse>),
     Decode(Box<DecodeFailure>),
     /// The decoded values exceed their limit.
     TooLarge(Box<DecodeFailure>),
@@ -46,12 +46,10 @@ impl Cause {
     }
 
     /// The response, if one has arrived that can't be decoded.
-    pub(crate) fn response(&self) -> Option<(StatusCode, &HeaderMap, &Bytes)> {
+    pub(crate) fn response(&self) -> Option<&RawResponse> {
         match self {
-            Self::Undocumented(other) => Some((other.status, &other.headers, &other.body)),
-            Self::Decode(failure) | Self::TooLarge(failure) => {
-                Some((failure.status, &failure.headers, &failure.body))
-            }
+            Self::Undocumented(response) => Some(response),
+            Self::Decode(failure) | Self::TooLarge(failure) => Some(&failure.response),
             _ => None,
         }
     }

@@ -19,7 +19,7 @@ mod report;
 mod transport_error;
 mod validation_message;
 
-pub(super) use bad_response::{DecodeFailure, UndocumentedResponse};
+pub(super) use bad_response::DecodeFailure;
 pub(super) use cause::Cause;
 pub(super) use hint::overlay_for_events;
 pub use problem::StoredProblem;

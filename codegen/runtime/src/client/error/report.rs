@@ -147,7 +147,7 @@ impl Report {
             && response.status.as_u16() >= 400
         {
             f.write_str(" (")?;
-            response.write(&self.mismatch, f)?;
+            response.write_mismatch(&self.mismatch, f)?;
             f.write_str(")")?;
         }
         self.hints.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
@@ -162,6 +162,7 @@ impl Report {
             Cause::Decode(failure) => {
                 matches!(failure.error, Some(DecodeError::Invalid(_)))
                     || failure
+                        .response
                         .headers
                         .get(CONTENT_TYPE)
                         .is_some_and(|label| label == "application/octet-stream")
@@ -196,19 +197,20 @@ impl Report {
             Cause::Undocumented(response) if response.status.as_u16() >= 400 => {
                 write!(f, "the server responded with {}", response.status)
             }
-            Cause::Undocumented(response) => response.write(&self.mismatch, f),
+            Cause::Undocumented(response) => response.write_mismatch(&self.mismatch, f),
             Cause::Transport(error) => match error.misconfiguration() {
                 Some(fault) => write!(f, "{UNSENDABLE}: {fault}"),
                 None => write!(f, "{error}"),
             },
             Cause::Decode(failure) if self.is_bare_error => {
-                write!(f, "the server responded with {} and no body", failure.status)
+                write!(f, "the server responded with {} and no body", failure.response.status)
             }
             Cause::Decode(failure) => {
                 f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS))
             }
             Cause::TooLarge(failure) => {
-                let DecodeFailure { status, sentences, .. } = &**failure;
+                let DecodeFailure { response: RawResponse { status, .. }, sentences, .. } =
+                    &**failure;
                 write!(f, "the response {status} is too large: {}", sentences.join("; "))
             }
             Cause::InvalidRequest(sentences) => {

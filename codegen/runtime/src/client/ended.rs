@@ -222,8 +222,9 @@ impl Circumstances {
     }
 
     fn report(self, response: Option<RawResponse>) -> Report {
-        Report::new(&self.client, self.name, response, self.history, self.idempotence)
-            .with_hint(&self.client)
-            .with_internal_cause(self.internal_cause)
+        let mut report =
+            Report::new(&self.client, self.name, response, self.history, self.idempotence);
+        report.internal_cause = self.internal_cause;
+        report
     }
 }

@@ -28,6 +28,7 @@ pub use transport_error::TransportError;
 
 use super::closest::Mismatch;
 use super::paging::PageError;
+use super::reply::RawResponse;
 use super::resume::EventsError;
 use super::retry::retry_after;
 use super::span::CallName;
@@ -197,17 +198,17 @@ impl<E> Error<E> {
 
     /// Returns the status code, or `None` if the last attempt didn't receive a complete response.
     pub fn status(&self) -> Option<StatusCode> {
-        self.details.report.as_ref()?.status()
+        Some(self.details.response()?.status)
     }
 
     /// Returns all response headers, including undocumented ones.
     pub fn headers(&self) -> Option<&HeaderMap> {
-        self.details.report.as_ref()?.headers()
+        Some(&self.details.response()?.headers)
     }
 
     /// Returns the raw response body. It's empty if the problem exposes the body as a stream.
     pub fn body(&self) -> Option<&Bytes> {
-        self.details.report.as_ref()?.body()
+        Some(&self.details.response()?.body)
     }
 
     /// Saves the response to a file, from which `counterpart conform --response` repairs the
@@ -220,7 +221,7 @@ impl<E> Error<E> {
     ///
     /// Fails if no complete response has arrived, or if the file can't be written.
     pub fn save_response(&self, path: impl AsRef<Path>) -> io::Result<()> {
-        let response = self.details.report.as_ref().and_then(Report::response);
+        let response = self.details.response();
         response.ok_or_else(|| io::Error::other("the call has no response"))?.save(path.as_ref())
     }
 
@@ -328,6 +329,10 @@ impl<E: Response> From<Error<E>> for Error {
 }
 
 impl Details {
+    fn response(&self) -> Option<&RawResponse> {
+        self.report.as_ref()?.response.as_ref()
+    }
+
     fn problem<E: 'static>(&self) -> Option<&E> {
         if let Cause::Problem(stored) = &self.cause { stored.value.downcast_ref() } else { None }
     }

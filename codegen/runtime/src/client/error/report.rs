@@ -11,9 +11,7 @@ use crate::client::verdict::{History, Idempotence, Verdict};
 use crate::client::{Client, Transport};
 use crate::json::DecodeError;
 use crate::message::{Effect, InternalCause};
-use bytes::Bytes;
 use http::header::CONTENT_TYPE;
-use http::{HeaderMap, StatusCode};
 use std::fmt;
 use std::sync::OnceLock;
 
@@ -25,7 +23,7 @@ pub(super) const LONGEST_VIOLATIONS: usize = 2000;
 pub(crate) struct Report {
     name: CallName,
     /// The response to the last attempt.
-    response: Option<RawResponse>,
+    pub(super) response: Option<RawResponse>,
     /// Found on first use. That takes 7% of a call's instructions, and code that handles an error
     /// rarely asks for it.
     server_message: OnceLock<Option<String>>,
@@ -33,7 +31,9 @@ pub(crate) struct Report {
     validation_message: Option<ValidationMessage>,
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
-    internal_cause: Option<InternalCause>,
+    /// What a server in this process has logged, so that a failing test shows the cause.
+    pub(in crate::client) internal_cause: Option<InternalCause>,
+    /// Likely mistakes in the setup of the client.
     pub(in crate::client) hints: Vec<String>,
     /// Only used if the response is undocumented.
     pub(in crate::client) mismatch: Mismatch,
@@ -61,6 +61,7 @@ impl Report {
                 .filter(|message| !repeats_status(&message.text, response.status))
         });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
+        let hint = response.as_ref().and_then(|response| hint(client, name.spec, response));
         let verdict = history.verdict(idempotence);
         Self {
             name,
@@ -70,41 +71,13 @@ impl Report {
             validation_message,
             origin,
             internal_cause: None,
-            hints: Vec::new(),
+            hints: hint.into_iter().collect(),
             mismatch: Mismatch::Label,
             is_bare_error: false,
             is_tolerant: client.mode().is_tolerant(),
             history,
             verdict,
         }
-    }
-
-    /// Adds a likely mistake in the setup of the client.
-    pub(in crate::client) fn with_hint(self, client: &Client) -> Self {
-        let hint =
-            self.response.as_ref().and_then(|response| hint(client, self.name.spec, response));
-        Self { hints: hint.into_iter().collect(), ..self }
-    }
-
-    /// Adds what a server in this process has logged, so that a failing test shows the cause.
-    pub(crate) fn with_internal_cause(self, internal_cause: Option<InternalCause>) -> Self {
-        Self { internal_cause, ..self }
-    }
-
-    pub(super) fn response(&self) -> Option<&RawResponse> {
-        self.response.as_ref()
-    }
-
-    pub(crate) fn status(&self) -> Option<StatusCode> {
-        self.response.as_ref().map(|response| response.status)
-    }
-
-    pub(crate) fn headers(&self) -> Option<&HeaderMap> {
-        self.response.as_ref().map(|response| &response.headers)
-    }
-
-    pub(crate) fn body(&self) -> Option<&Bytes> {
-        self.response.as_ref().map(|response| &response.body)
     }
 
     pub(crate) fn server_message(&self) -> Option<&str> {
@@ -178,8 +151,8 @@ impl Report {
     /// Quotes the server, without repeating the status or a message.
     fn write_messages(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let validation = self.validation_message.as_ref();
-        if let (Some(message), Some(status)) = (self.server_message(), self.status())
-            && !repeats_status(message, status)
+        if let (Some(message), Some(response)) = (self.server_message(), &self.response)
+            && !repeats_status(message, response.status)
             && validation.is_none_or(|validation| validation.text != message)
         {
             write!(f, ": {message}")?;

@@ -28,6 +28,7 @@ use tonic::codegen::{Body as HttpBody, StdError};
 use tonic::metadata::errors::InvalidMetadataValue;
 use tonic::metadata::{AsciiMetadataKey, AsciiMetadataValue};
 use tonic::{Code, GrpcMethod, Request, Response, Status, TimeoutExpired};
+use tonic_prost::ProstEncoder;
 
 pub use self::any_problem::AnyProblem;
 use self::attempts::Attempts;
@@ -41,7 +42,7 @@ use self::retries::SharedPolicy;
 pub use self::retries::{MethodName, Retries};
 pub use self::try_request::try_request;
 use super::MethodError;
-use super::codec::{Shape, SharedCodec};
+use super::codec::{Count, LimitedCodec, SharedEncoder};
 use crate::decoded_size::{DecodedLimit, MessageSizes};
 use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
@@ -221,8 +222,8 @@ impl<T: Transport> Client<T> {
             request.map(Arc::new),
             |_| true,
             |request| async move {
-                let codec = Shape::UNARY.client_codec(method.path, self.decoded_limit);
-                self.ready().await?.unary(request, method.path(), SharedCodec(codec)).await
+                let codec = self.codec::<SharedEncoder<Q>, R>(method, Count::One);
+                self.ready().await?.unary(request, method.path(), codec).await
             }
         ));
         let response = limits.apply::<_, E>(call).await?;
@@ -246,7 +247,7 @@ impl<T: Transport> Client<T> {
         let attempts = Attempts::new(method, None, limits.deadline);
         let request = request.map(StreamSlot::new);
         let call = pin!(attempts.run(request, StreamSlot::is_filled, |request| async move {
-            let codec = Shape::CLIENT_STREAM.client_codec(method.path, self.decoded_limit);
+            let codec = self.codec::<ProstEncoder<S::Item>, R>(method, Count::One);
             let request = request.map(StreamSlot::lend);
             self.ready().await?.client_streaming(request, method.path(), codec).await
         }));
@@ -273,11 +274,8 @@ impl<T: Transport> Client<T> {
             request.map(Arc::new),
             |_| true,
             |request| async move {
-                let codec = Shape::SERVER_STREAM.client_codec(method.path, self.decoded_limit);
-                self.ready()
-                    .await?
-                    .server_streaming(request, method.path(), SharedCodec(codec))
-                    .await
+                let codec = self.codec::<SharedEncoder<Q>, R>(method, Count::Many);
+                self.ready().await?.server_streaming(request, method.path(), codec).await
             }
         ));
         let response = limits.apply::<_, E>(call).await?;
@@ -300,7 +298,7 @@ impl<T: Transport> Client<T> {
         let attempts = Attempts::new(method, None, limits.deadline);
         let request = request.map(StreamSlot::new);
         let call = pin!(attempts.run(request, StreamSlot::is_filled, |request| async move {
-            let codec = Shape::DUPLEX.client_codec(method.path, self.decoded_limit);
+            let codec = self.codec::<ProstEncoder<S::Item>, R>(method, Count::Many);
             let request = request.map(StreamSlot::lend);
             self.ready().await?.streaming(request, method.path(), codec).await
         }));
@@ -346,6 +344,10 @@ impl<T: Transport> Client<T> {
             request.set_timeout(timeout);
         }
         Some(timeout)
+    }
+
+    fn codec<E, R>(&self, method: Method, responses: Count) -> LimitedCodec<E, R> {
+        LimitedCodec::new(responses, method.path, self.decoded_limit)
     }
 
     fn time_left(&self) -> Option<Duration> {

@@ -10,6 +10,7 @@ use std::task::Poll;
 use prost::Message;
 use prost_types::Any;
 use tonic::{Code as StatusCode, Status};
+use tonic_types::pb::ErrorInfo;
 
 use super::call_error::{CallError, TransportError};
 use super::contract_violation::ContractViolation;
@@ -25,17 +26,6 @@ struct WireStatus {
     message: String,
     #[prost(message, repeated, tag = "3")]
     details: Vec<Any>,
-}
-
-/// `google.rpc.ErrorInfo`
-#[derive(Clone, PartialEq, Message)]
-struct ErrorInfo {
-    #[prost(string, tag = "1")]
-    reason: String,
-    #[prost(string, tag = "2")]
-    domain: String,
-    #[prost(map = "string, string", tag = "3")]
-    metadata: HashMap<String, String>,
 }
 
 const ERROR_INFO: &str = "type.googleapis.com/google.rpc.ErrorInfo";

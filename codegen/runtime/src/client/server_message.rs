@@ -69,10 +69,7 @@ fn in_json(value: Value<'_>, secret_properties: &[&str]) -> Option<String> {
                 named.find_map(|(_, value)| in_json(*value, secret_properties))
             })
         }
-        Kind::Array => value
-            .tape
-            .elements(value.node)
-            .find_map(|item| in_json(value.at(item), secret_properties)),
+        Kind::Array => value.elements().find_map(|item| in_json(item, secret_properties)),
         _ => plain_text(value).filter(|text| !text.trim().is_empty()),
     }
 }
@@ -95,11 +92,9 @@ pub(super) fn public_properties<'t>(
     value: Value<'t>,
     secret_properties: &[&str],
 ) -> impl Iterator<Item = (String, Value<'t>)> {
-    let keys = (value.kind() == Kind::Object).then(|| value.tape.keys(value.node));
-    keys.into_iter().flatten().filter_map(move |key| {
-        let name = value.tape.str(key);
+    value.properties().filter_map(move |(name, value)| {
         let is_secret = secret_properties.iter().any(|secret| secret.eq_ignore_ascii_case(&name));
-        (!is_secret).then(|| (name.into_owned(), value.at(key + 1)))
+        (!is_secret).then(|| (name.into_owned(), value))
     })
 }
 

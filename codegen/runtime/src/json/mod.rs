@@ -25,6 +25,7 @@
 
 #[cfg(any(feature = "client", feature = "server"))]
 mod arrived;
+mod children;
 pub(crate) mod decoding;
 pub(crate) mod encoding;
 pub(crate) mod error_text;

@@ -85,21 +85,15 @@ impl Json {
     #[doc(alias = "properties", alias = "entries")]
     pub fn members(&self) -> Vec<(String, Self)> {
         let members = self.look(|value| {
-            let keys = (value.kind() == Kind::Object).then(|| value.tape.keys(value.node))?;
-            Some(
-                keys.map(|key| (value.tape.str(key).into_owned(), Self::copy(value.at(key + 1))))
-                    .collect(),
-            )
+            let members = value.properties();
+            Some(members.map(|(name, value)| (name.into_owned(), Self::copy(value))).collect())
         });
         members.unwrap_or_default()
     }
 
     /// Returns the array's items, or an empty list if the value isn't an array.
     pub fn items(&self) -> Vec<Self> {
-        let items = self.look(|value| {
-            let items = (value.kind() == Kind::Array).then(|| value.tape.elements(value.node))?;
-            Some(items.map(|item| Self::copy(value.at(item))).collect())
-        });
+        let items = self.look(|value| Some(value.elements().map(Self::copy).collect()));
         items.unwrap_or_default()
     }
 

@@ -88,12 +88,11 @@ fn write(value: Value<'_>, pointers: &[&str], w: &mut Writer) {
         _ if pointers.is_empty() => w.raw(tape.raw(value.node)),
         Kind::Object => {
             w.begin();
-            for key in tape.keys(value.node) {
-                let name = tape.str(key);
+            for (name, inner) in value.properties() {
                 let steps = pointers.iter().filter_map(|pointer| first_step(pointer));
                 let own = steps.filter(|(step, _)| json_pointer::unescape(step) == *name);
                 w.name(&name);
-                write(value.at(key + 1), &own.map(|(_, rest)| rest).collect::<Vec<_>>(), w);
+                write(inner, &own.map(|(_, rest)| rest).collect::<Vec<_>>(), w);
             }
             w.end();
         }
@@ -102,9 +101,9 @@ fn write(value: Value<'_>, pointers: &[&str], w: &mut Writer) {
             let rests = pointers.iter().map(|one| first_step(one).map_or("", |(_, rest)| rest));
             let rests: Vec<&str> = rests.collect();
             w.begin_array();
-            for item in tape.elements(value.node) {
+            for item in value.elements() {
                 w.next_item();
-                write(value.at(item), &rests, w);
+                write(item, &rests, w);
             }
             w.end_array();
         }

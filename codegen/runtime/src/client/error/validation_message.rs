@@ -11,7 +11,6 @@
 //! are [`normalized`].
 
 use crate::client::server_message::{LONGEST, normalized, one_line, public_properties};
-use crate::json::rules::assertion::arrays::items;
 use crate::json::{Kind, Mode, Value};
 use crate::message::plain_text;
 use std::fmt;
@@ -76,7 +75,7 @@ impl Search<'_> {
     /// Finds an entry in any list, or a map of fields in a property such as `errors`.
     fn anywhere(self, value: Value<'_>) -> Option<ValidationMessage> {
         let in_list =
-            items(value).find_map(|item| self.entry(item).or_else(|| self.anywhere(item)));
+            value.elements().find_map(|item| self.entry(item).or_else(|| self.anywhere(item)));
         in_list.or_else(|| {
             self.own_properties(value).find_map(|(name, value)| {
                 let name = normalized(&name);
@@ -118,7 +117,7 @@ impl Search<'_> {
         match value.kind() {
             Kind::Object => public_properties(value, self.secret_properties)
                 .find_map(|(name, value)| Some(self.first_string(value)?.within(name))),
-            Kind::Array => items(value).find_map(|item| self.first_string(item)),
+            Kind::Array => value.elements().find_map(|item| self.first_string(item)),
             _ => ValidationMessage::new(value),
         }
     }
@@ -136,7 +135,7 @@ fn has_only_string_lists(value: Value<'_>) -> bool {
     match value.kind() {
         Kind::Object => public_properties(value, &[]).all(|(_, one)| has_only_string_lists(one)),
         Kind::Array => {
-            items(value).all(|one| one.kind() == Kind::String || has_only_string_lists(one))
+            value.elements().all(|one| one.kind() == Kind::String || has_only_string_lists(one))
         }
         _ => false,
     }
@@ -148,6 +147,6 @@ fn path(value: Value<'_>) -> Vec<String> {
         (segment.kind() == Kind::Number).then(|| segment.tape.raw(segment.node).to_owned())
     };
     let segments =
-        items(value).filter_map(|segment| plain_text(segment).or_else(|| index(segment)));
+        value.elements().filter_map(|segment| plain_text(segment).or_else(|| index(segment)));
     plain_text(value).into_iter().chain(segments).collect()
 }

@@ -3,16 +3,11 @@
 use super::{Assertion, Rules, Seen, Tracking, all, objects, violates};
 use crate::json::{Kind, Value, error_text};
 
-pub(crate) fn items(value: Value<'_>) -> impl Iterator<Item = Value<'_>> {
-    let array = (value.kind() == Kind::Array).then(|| value.tape.elements(value.node));
-    array.into_iter().flatten().map(move |node| value.at(node))
-}
-
 pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) -> bool {
     if value.kind() != Kind::Array {
         return true;
     }
-    let count = || items(value).count();
+    let count = || value.elements().count();
     match rule {
         Assertion::MinItems(min) => {
             count() >= *min || violates(value, &error_text::items(*min, usize::MAX))
@@ -25,14 +20,14 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
                 Seen::add(seen.as_deref_mut(), item);
                 all(item, rules, None) && holds
             };
-            items(value).zip(*schemas).fold(true, each)
+            value.elements().zip(*schemas).fold(true, each)
         }
         Assertion::Items(covered, rules) => {
             let each = |holds, item| {
                 Seen::add(seen.as_deref_mut(), item);
                 objects::additional(item, rules, error_text::ADDITIONAL_ITEM) && holds
             };
-            items(value).skip(*covered).fold(true, each)
+            value.elements().skip(*covered).fold(true, each)
         }
         Assertion::Contains { rules, min, max } => contains(value, rules, (*min, *max), seen),
         _ => true,
@@ -46,7 +41,7 @@ fn contains(
     mut seen: Tracking<'_>,
 ) -> bool {
     let mut count = 0;
-    for item in items(value) {
+    for item in value.elements() {
         if item.quietly(|item| all(item, rules, None).then_some(())).is_some() {
             count += 1;
             Seen::add(seen.as_deref_mut(), item);

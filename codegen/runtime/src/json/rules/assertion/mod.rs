@@ -1,6 +1,6 @@
 //! JSON Schema keywords that Rust types cannot express, as a tree that is evaluated over a value.
 
-pub(crate) mod arrays;
+mod arrays;
 mod combinators;
 mod objects;
 mod scalars;
@@ -233,7 +233,7 @@ fn refer(value: Value<'_>, rules: fn() -> Rules, seen: Tracking<'_>) -> bool {
 fn unevaluated(value: Value<'_>, rule: &Assertion, seen: &mut Seen) -> bool {
     let (children, rules, sentence): (Vec<Value<'_>>, Rules, _) = match rule {
         Assertion::UnevaluatedItems(rules) => {
-            (arrays::items(value).collect(), rules, error_text::ADDITIONAL_ITEM)
+            (value.elements().collect(), rules, error_text::ADDITIONAL_ITEM)
         }
         Assertion::UnevaluatedProperties(rules) => (
             objects::members(value).map(|(_, member)| member).collect(),

@@ -9,8 +9,7 @@ use prost_reflect::{
     Value,
 };
 
-use crate::lower::option_value;
-use crate::options::{list, text};
+use crate::options::{list, option_value, text};
 
 /// The full name of the option.
 pub(crate) const OPTION: &str = "google.api.http";

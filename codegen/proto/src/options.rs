@@ -1,18 +1,13 @@
 //! Reads the options that `counterpart/v1/options.proto` defines, and the fields of any option.
 
 use counterpart_model::rpc::{Effect, RetryRule, Validation};
-use prost_reflect::{DescriptorPool, DynamicMessage, ExtensionDescriptor, Value};
+use prost_reflect::{
+    DynamicMessage, EnumValueDescriptor, FieldDescriptor, MethodDescriptor, ServiceDescriptor,
+    Value,
+};
 
 /// The field number of all extensions in `options.proto`.
 pub(crate) const NUMBER: i32 = 50_010;
-
-/// The extensions of `options.proto`, if the contract imports it.
-pub(crate) struct Options {
-    service: Option<ExtensionDescriptor>,
-    method: Option<ExtensionDescriptor>,
-    code: Option<ExtensionDescriptor>,
-    field: Option<ExtensionDescriptor>,
-}
 
 /// The option `(counterpart.v1.service)`.
 pub(crate) struct ServiceOption {
@@ -46,36 +41,22 @@ pub(crate) struct FieldOption {
     pub(crate) opaque: bool,
 }
 
-impl Options {
-    pub(crate) fn new(pool: &DescriptorPool) -> Self {
-        let find = |name: &str| pool.get_extension_by_name(&format!("counterpart.v1.{name}"));
-        Self {
-            service: find("service"),
-            method: find("method"),
-            code: find("code"),
-            field: find("field"),
-        }
-    }
-
-    pub(crate) fn service(&self, options: &DynamicMessage) -> Option<ServiceOption> {
-        let said = said(options, self.service.as_ref())?;
-        Some(ServiceOption {
+impl ServiceOption {
+    pub(crate) fn of(service: &ServiceDescriptor) -> Option<Self> {
+        let said = option(&service.options(), "counterpart.v1.service")?;
+        Some(Self {
             errors_from: text(&said, "errors_from"),
             error_detail: text(&said, "error_detail"),
             error_domain: text(&said, "error_domain"),
             protocol: (number(&said, "protocol_major"), number(&said, "protocol_minor")),
         })
     }
+}
 
-    pub(crate) fn method(&self, options: &DynamicMessage) -> Option<MethodOption> {
-        let said = said(options, self.method.as_ref())?;
-        let errors = match said.get_field_by_name("error").as_deref() {
-            Some(Value::List(names)) => {
-                names.iter().filter_map(Value::as_str).map(str::to_owned).collect()
-            }
-            _ => Vec::new(),
-        };
-        Some(MethodOption {
+impl MethodOption {
+    pub(crate) fn of(method: &MethodDescriptor) -> Option<Self> {
+        let said = option(&method.options(), "counterpart.v1.method")?;
+        Some(Self {
             operation: text(&said, "operation"),
             version: (number(&said, "major"), number(&said, "minor")),
             effect: match choice(&said, "effect") {
@@ -84,7 +65,11 @@ impl Options {
                 3 => Some(Effect::Negotiate),
                 _ => None,
             },
-            errors,
+            errors: list(&said, "error")
+                .iter()
+                .filter_map(Value::as_str)
+                .map(str::to_owned)
+                .collect(),
             timeout_seconds: number(&said, "timeout_seconds"),
             event_stream: flag(&said, "event_stream"),
             validation: if choice(&said, "validation") == 1 {
@@ -94,9 +79,11 @@ impl Options {
             },
         })
     }
+}
 
-    pub(crate) fn code(&self, options: &DynamicMessage) -> Option<CodeOption> {
-        let said = said(options, self.code.as_ref())?;
+impl CodeOption {
+    pub(crate) fn of(value: &EnumValueDescriptor) -> Option<Self> {
+        let said = option(&value.options(), "counterpart.v1.code")?;
         let retry = match choice(&said, "retry") {
             1 => Some(RetryRule::Never),
             2 => Some(RetryRule::Always),
@@ -105,24 +92,30 @@ impl Options {
             5 => Some(RetryRule::Reads),
             _ => None,
         };
-        Some(CodeOption { status: number(&said, "grpc_status"), retry })
+        Some(Self { status: number(&said, "grpc_status"), retry })
     }
+}
 
-    pub(crate) fn field(&self, options: &DynamicMessage) -> FieldOption {
-        let said = said(options, self.field.as_ref());
-        said.map_or_default(|said| FieldOption {
+impl FieldOption {
+    pub(crate) fn of(field: &FieldDescriptor) -> Self {
+        option(&field.options(), "counterpart.v1.field").map_or_default(|said| Self {
             secret: flag(&said, "secret"),
             opaque: flag(&said, "opaque"),
         })
     }
 }
 
-fn said(
-    options: &DynamicMessage,
-    extension: Option<&ExtensionDescriptor>,
-) -> Option<DynamicMessage> {
-    let extension = extension.filter(|extension| options.has_extension(extension))?;
-    options.get_extension(extension).as_message().cloned()
+/// The value of a custom option, if it is set.
+pub(crate) fn option_value<'o>(options: &'o DynamicMessage, full_name: &str) -> Option<&'o Value> {
+    options
+        .extensions()
+        .find(|(extension, _)| extension.full_name() == full_name)
+        .map(|(_, value)| value)
+}
+
+/// The value of a custom option that is a message.
+pub(crate) fn option(options: &DynamicMessage, full_name: &str) -> Option<DynamicMessage> {
+    option_value(options, full_name)?.as_message().cloned()
 }
 
 pub(crate) fn text(said: &DynamicMessage, field: &str) -> String {

@@ -13,7 +13,8 @@ use prost_reflect::{
 use super::usage::{Uses, input_types};
 use crate::Model;
 use crate::compile::is_own;
-use crate::lower::{option_value, value_kind};
+use crate::lower::value_kind;
+use crate::options::option_value;
 use crate::place::FilePlaces;
 
 pub(super) struct Version<'m> {

@@ -8,6 +8,7 @@ use prost_reflect::{FileDescriptor, MethodDescriptor, ServiceDescriptor};
 use super::Lowering;
 use super::selection::Entries;
 use crate::http;
+use crate::options::option_value;
 
 pub(super) fn report(
     lowering: &Lowering<'_>,
@@ -63,8 +64,7 @@ pub(super) fn report(
 
 fn has_option(method: &MethodDescriptor, name: &str) -> bool {
     let options = method.options();
-    options.has_field_by_name(name)
-        || options.extensions().any(|(extension, _)| extension.full_name() == name)
+    options.has_field_by_name(name) || option_value(&options, name).is_some()
 }
 
 fn report_uses(

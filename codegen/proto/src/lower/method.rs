@@ -32,7 +32,7 @@ pub(super) fn lower(
 ) -> Option<StrictMethod> {
     let at = [method.path(), &[4, NUMBER]].concat();
     let context = Context { lowering, method, at };
-    let Some(option) = lowering.options.method(&method.options()) else {
+    let Some(option) = MethodOption::of(method) else {
         let said = Diagnostic::error(
             codes::proto::METHOD_OPTION,
             format!("method `{}` is missing the `counterpart.v1.method` option", method.name()),

@@ -31,7 +31,7 @@ use prost_reflect::{
 
 use self::cycles::Cycles;
 use self::paths::Paths;
-pub(crate) use self::rules::{is_input_only, is_output_only, option_value};
+pub(crate) use self::rules::{is_input_only, is_output_only};
 use self::selection::{Entries, Selected};
 use self::service_names::{ServiceName, service_names};
 pub(crate) use self::types::value_kind;
@@ -39,13 +39,12 @@ use crate::Request;
 use crate::compile::Compiled;
 use crate::declarations::Declarations;
 use crate::documents::CelRules;
-use crate::options::Options;
+use crate::options::MethodOption;
 use crate::place::FilePlaces;
 
 /// Data that all parts of lowering use.
 struct Lowering<'a> {
     compiled: &'a Compiled,
-    options: Options,
     declarations: Declarations,
     files: BTreeMap<String, FilePlaces<'a>>,
     paths: Paths<'a>,
@@ -62,14 +61,12 @@ pub(crate) fn lower(
     compiled: &Compiled,
     diagnostics: &mut Diagnostics,
 ) -> Contract {
-    let options = Options::new(&compiled.pool);
-    let entries = Entries::new(compiled, &options);
+    let entries = Entries::new(compiled);
     let declarations = Declarations::read(compiled, &entries.standard, diagnostics);
     let selected = Selected::new(compiled, &entries, declarations.detail_messages());
     let rest = crate::http::served(&entries.standard);
     let lowering = Lowering {
         compiled,
-        options,
         declarations,
         files: compiled
             .pool
@@ -165,9 +162,7 @@ impl<'a> Lowering<'a> {
         if self.declarations.is_validated_by_handler(method) {
             return Validation::Handler;
         }
-        self.options
-            .method(&method.options())
-            .map_or(Validation::Server, |option| option.validation)
+        MethodOption::of(method).map_or(Validation::Server, |option| option.validation)
     }
 
     fn message_name(&self, message: &MessageDescriptor) -> TypeName {

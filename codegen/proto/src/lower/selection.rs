@@ -11,7 +11,7 @@ use prost_reflect::{
 
 use super::paths::is_foreign;
 use crate::compile::{Compiled, is_own};
-use crate::options::Options;
+use crate::options::ServiceOption;
 
 /// The files that are generated as a whole, and their services.
 pub(super) struct Entries {
@@ -22,9 +22,9 @@ pub(super) struct Entries {
 }
 
 impl Entries {
-    pub(super) fn new(compiled: &Compiled, options: &Options) -> Self {
+    pub(super) fn new(compiled: &Compiled) -> Self {
         let is_root = |file: &FileDescriptor| compiled.roots.iter().any(|root| root == file.name());
-        let is_strict = |service: &ServiceDescriptor| options.service(&service.options()).is_some();
+        let is_strict = |service: &ServiceDescriptor| ServiceOption::of(service).is_some();
         let own: Vec<FileDescriptor> =
             compiled.pool.files().filter(|file| is_own(file.name())).collect();
         let services_of_roots =

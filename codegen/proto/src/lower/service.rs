@@ -9,7 +9,7 @@ use prost_reflect::{EnumDescriptor, EnumValueDescriptor, ServiceDescriptor};
 
 use super::{Lowering, detail, method};
 use crate::name;
-use crate::options::{NUMBER, ServiceOption};
+use crate::options::{CodeOption, NUMBER, ServiceOption};
 
 /// Lowers a service. Invalid parts are reported and skipped.
 pub(super) fn lower(
@@ -18,7 +18,7 @@ pub(super) fn lower(
     diagnostics: &mut Diagnostics,
 ) -> Option<StrictService> {
     let places = lowering.places(&service.parent_file());
-    let option = lowering.options.service(&service.options())?;
+    let option = ServiceOption::of(service)?;
     let known = lower_codes(lowering, service, &option, diagnostics);
     let span = places.span_of(&option_path(service), &option.error_detail);
     let detail = detail::lower(lowering, &option, span, diagnostics);
@@ -92,8 +92,7 @@ fn lower_code(
 ) -> Code {
     let places = lowering.places(&enumeration.parent_file());
     let short = name::short_value(enumeration.name(), value.name());
-    let option = lowering.options.code(&value.options());
-    let said = option.and_then(|option| Some((option.status, option.retry?)));
+    let said = CodeOption::of(value).and_then(|option| Some((option.status, option.retry?)));
     let said = said.filter(|(status, _)| (1..=16).contains(status));
     if said.is_none() {
         let message =

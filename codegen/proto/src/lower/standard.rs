@@ -13,7 +13,7 @@ use super::Lowering;
 use super::scope::Scope;
 use crate::declarations::Detail;
 use crate::name;
-use crate::options::{choice, flag};
+use crate::options::{MethodOption, choice, flag};
 
 pub(super) fn lower_service(
     lowering: &Lowering<'_>,
@@ -53,8 +53,7 @@ fn check_method_options(
     service: &ServiceDescriptor,
     diagnostics: &mut Diagnostics,
 ) {
-    let mut options =
-        service.methods().filter_map(|method| lowering.options.method(&method.options()));
+    let mut options = service.methods().filter_map(|method| MethodOption::of(&method));
     if options.any(|option| !option.errors.is_empty() || option.event_stream) {
         let places = lowering.places(&service.parent_file());
         let message =
@@ -77,8 +76,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Method {
     let places = lowering.places(&service.parent_file());
     let declarations = &lowering.declarations;
     let index = |name: &str| declarations.errors.keys().position(|known| known == name);
-    let option = lowering.options.method(&method.options());
-    let seconds = option.map(|option| option.timeout_seconds);
+    let seconds = MethodOption::of(method).map(|option| option.timeout_seconds);
     let input = lowering.message_name(&method.input());
     let output = lowering.message_name(&method.output());
     Method {

@@ -12,7 +12,7 @@ use super::Lowering;
 use super::paths::is_foreign;
 use super::selection::Selected;
 use crate::name;
-use crate::options::flag;
+use crate::options::{FieldOption, flag};
 
 /// Lowers the selected messages and enums, and those that are nested in them.
 pub(super) fn lower(lowering: &Lowering<'_>, selected: &Selected) -> (Vec<Message>, Vec<Enum>) {
@@ -102,7 +102,7 @@ fn lower_field(
     let places = lowering.places(&field.parent_file());
     let oneof =
         field.containing_oneof().and_then(|own| oneofs.iter().position(|oneof| *oneof == own));
-    let option = lowering.options.field(&field.options());
+    let option = FieldOption::of(field);
     let declared = lowering.declarations.field(field.full_name());
     let (cardinality, kind) = lower_type(lowering, field);
     Field {

@@ -9,7 +9,7 @@ use counterpart_model::rpc::{
 use prost_reflect::{FieldDescriptor, MessageDescriptor, Value};
 
 use super::findings::{Findings, Gap};
-use super::option_value;
+use crate::options::option_value;
 
 /// Values of `google.api.FieldBehavior`.
 pub(super) const REQUIRED: i32 = 2;

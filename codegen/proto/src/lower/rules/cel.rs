@@ -8,10 +8,9 @@ use prost_reflect::{
 };
 
 use super::findings::{Findings, Gap};
-use super::option;
 use crate::documents::CelRules;
 use crate::lower::Lowering;
-use crate::options::{list, text};
+use crate::options::{list, option, text};
 
 /// What `this` is in a rule.
 #[derive(Clone, Copy)]

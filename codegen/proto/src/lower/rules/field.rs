@@ -7,10 +7,11 @@ use counterpart_model::rpc::{
 use prost_reflect::{DynamicMessage, FieldDescriptor, Value};
 
 use super::cel::{CelReader, Subject};
+use super::choice;
 use super::findings::{Findings, Gap};
 use super::standard::GroupReader;
-use super::{choice, option};
 use crate::lower::Lowering;
+use crate::options::option;
 
 /// When the rules of a value are skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -28,7 +28,7 @@ use self::findings::{Findings, Gap};
 use super::Lowering;
 use super::field_guards::reachable;
 use super::selection::Entries;
-use crate::options::{flag, list};
+use crate::options::{flag, list, option};
 
 /// Lowers the rules of the contract's own messages, and of those in other crates that these or the
 /// requests contain.
@@ -198,19 +198,6 @@ impl MessageReader<'_> {
     fn span(&self, path: &[i32], text: &str) -> Span {
         self.lowering.places(&self.descriptor.parent_file()).span_of(path, text)
     }
-}
-
-/// The value of a custom option, if it is set.
-pub(crate) fn option_value<'o>(options: &'o DynamicMessage, full_name: &str) -> Option<&'o Value> {
-    options
-        .extensions()
-        .find(|(extension, _)| extension.full_name() == full_name)
-        .map(|(_, value)| value)
-}
-
-/// The value of a custom option that is a message.
-fn option(options: &DynamicMessage, full_name: &str) -> Option<DynamicMessage> {
-    option_value(options, full_name)?.as_message().cloned()
 }
 
 /// The name of an enum value in an option. Names have changed less between versions than numbers.

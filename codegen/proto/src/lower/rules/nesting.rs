@@ -6,7 +6,7 @@ use counterpart_model::rpc::{Field, FieldKind, FieldRules, Message, Rules};
 use prost_reflect::MessageDescriptor;
 
 use super::behavior::{REQUIRED, has_behavior};
-use super::option_value;
+use crate::options::option_value;
 
 /// At first every message is listed, and every field of a message type is nested. Keeps only what
 /// leads to a rule.

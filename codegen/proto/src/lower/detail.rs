@@ -31,7 +31,7 @@ pub(super) fn lower(
     let missing =
         missing(&message, lowering.compiled.pool.get_enum_by_name(&option.errors_from).as_ref());
     let outcomes = outcome(&message).and_then(|enumeration| numbers(&enumeration));
-    let grouped = message.oneofs().any(|oneof| !types::is_synthetic(&oneof));
+    let grouped = types::written_oneofs(&message).next().is_some();
     let (true, Some(outcomes), false) = (missing.is_empty(), outcomes, grouped) else {
         let text = format!("`{}` is not a valid error message type", option.error_detail);
         let mut diagnostic =

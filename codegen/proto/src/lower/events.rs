@@ -79,7 +79,7 @@ fn happened(
     lowering: &Lowering<'_>,
     message: &MessageDescriptor,
 ) -> Option<(counterpart_model::rpc::Oneof, Vec<EventVariant>)> {
-    let mut oneofs = message.oneofs().filter(|oneof| !types::is_synthetic(oneof));
+    let mut oneofs = types::written_oneofs(message);
     let (oneof, None) = (oneofs.next()?, oneofs.next()) else { return None };
     let places = lowering.places(&message.parent_file());
     let variants = oneof.fields().map(|field| EventVariant {

@@ -19,8 +19,7 @@ const ANY: &str = "google.protobuf.Any";
 type Messages = BTreeMap<String, MessageDescriptor>;
 
 pub(super) fn lower(lowering: &Lowering<'_>, entries: &Entries) -> FieldGuards {
-    let services = entries.strict.iter().chain(&entries.standard);
-    let methods: Vec<_> = services.flat_map(prost_reflect::ServiceDescriptor::methods).collect();
+    let methods: Vec<_> = entries.methods().collect();
 
     // REST also needs the marks, for the update masks that it infers.
     let patches = lowering.rest.bindings.iter().filter(|binding| binding.http_method == "PATCH");

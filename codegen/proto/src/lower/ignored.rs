@@ -16,8 +16,7 @@ pub(super) fn report(
     messages: &[Message],
     diagnostics: &mut Diagnostics,
 ) {
-    let services = entries.strict.iter().chain(&entries.standard);
-    let methods: Vec<MethodDescriptor> = services.flat_map(ServiceDescriptor::methods).collect();
+    let methods: Vec<MethodDescriptor> = entries.methods().collect();
     let strict: Vec<_> = entries.strict.iter().flat_map(ServiceDescriptor::methods).collect();
     for (option, methods, consequence) in [
         (

@@ -6,7 +6,8 @@
 use std::collections::BTreeSet;
 
 use prost_reflect::{
-    EnumDescriptor, FileDescriptor, Kind, MessageDescriptor, ServiceDescriptor, Syntax,
+    EnumDescriptor, FileDescriptor, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor,
+    Syntax,
 };
 
 use super::paths::is_foreign;
@@ -41,6 +42,11 @@ impl Entries {
         Self { files, strict, standard }
     }
 
+    /// The methods of all services, starting with the strict services.
+    pub(super) fn methods(&self) -> impl Iterator<Item = MethodDescriptor> {
+        self.strict.iter().chain(&self.standard).flat_map(ServiceDescriptor::methods)
+    }
+
     /// Whether the contract has the layout of those that were written for Counterpart: no folder
     /// for a single service, and no module for a single package.
     pub(super) fn has_only_strict_services(&self) -> bool {
@@ -66,9 +72,7 @@ impl Selected {
         for file in &entries.files {
             waiting.extend(file.messages().map(Kind::Message).chain(file.enums().map(Kind::Enum)));
         }
-        for method in
-            entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods)
-        {
+        for method in entries.methods() {
             waiting.extend([method.input(), method.output()].map(Kind::Message));
         }
         let used = used_types(compiled, waiting);

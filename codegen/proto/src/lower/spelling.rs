@@ -65,8 +65,8 @@ impl Check<'_, '_> {
         self.name(message.name(), message.path());
         message.fields().for_each(|field| self.name(field.name(), field.path()));
         // The compiler adds a `oneof` for each `optional` field and chooses its name.
-        let written = message.oneofs().filter(|oneof| !super::types::is_synthetic(oneof));
-        written.for_each(|oneof| self.name(oneof.name(), oneof.path()));
+        super::types::written_oneofs(message)
+            .for_each(|oneof| self.name(oneof.name(), oneof.path()));
         message.child_messages().for_each(|inner| self.message(&inner));
         message.child_enums().for_each(|inner| self.enumeration(&inner));
     }

@@ -54,7 +54,7 @@ impl Types<'_, '_> {
 
 pub(super) fn lower_message(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Message {
     let places = lowering.places(&message.parent_file());
-    let oneofs = message.oneofs().filter(|oneof| !is_synthetic(oneof));
+    let oneofs = written_oneofs(message);
     Message {
         name: lowering.message_name(message),
         docs: places.docs(message.path()),
@@ -73,9 +73,10 @@ pub(super) fn module_of(message: &TypeName) -> String {
     }
 }
 
-/// Whether the compiler added the `oneof` for an `optional` field.
-pub(super) fn is_synthetic(oneof: &OneofDescriptor) -> bool {
-    oneof.fields().all(|field| field.field_descriptor_proto().proto3_optional())
+/// The message's `oneof`s, without those that the compiler added for `optional` fields.
+pub(super) fn written_oneofs(message: &MessageDescriptor) -> impl Iterator<Item = OneofDescriptor> {
+    let is_optional = |field: FieldDescriptor| field.field_descriptor_proto().proto3_optional();
+    message.oneofs().filter(move |oneof| !oneof.fields().all(is_optional))
 }
 
 pub(super) fn lower_oneof(
@@ -212,7 +213,7 @@ pub(super) fn others(
     message: &MessageDescriptor,
     named: &[&str],
 ) -> Vec<Field> {
-    let oneofs: Vec<_> = message.oneofs().filter(|oneof| !is_synthetic(oneof)).collect();
+    let oneofs: Vec<_> = written_oneofs(message).collect();
     let others = message.fields().filter(|field| !named.contains(&field.name()));
     let mut others: Vec<_> = others.map(|field| lower_field(lowering, &oneofs, &field)).collect();
     others.sort_by_key(|field| field.origin.span);

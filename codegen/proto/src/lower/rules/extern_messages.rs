@@ -2,7 +2,6 @@
 //! code can check them.
 
 use counterpart_model::rpc::{Message, MessageRules, Rules};
-use prost_reflect::ServiceDescriptor;
 
 use super::RuleReader;
 use super::findings::{Findings, Gap};
@@ -20,10 +19,9 @@ pub(super) fn lower(
     findings: &mut Findings,
 ) -> Vec<Message> {
     let lowering = reader.lowering;
-    let methods =
-        entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods);
+
     let mut waiting: Vec<String> =
-        methods.map(|method| method.input().full_name().to_owned()).collect();
+        entries.methods().map(|method| method.input().full_name().to_owned()).collect();
     waiting.extend(own.iter().flat_map(|message| inner_messages(message, rules)));
 
     let mut externs = Vec::new();

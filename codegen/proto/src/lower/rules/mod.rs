@@ -18,7 +18,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::rpc::{
     ExclusiveFields, FieldRules, Message, MessageRules, Requirement, Rules,
 };
-use prost_reflect::{DynamicMessage, MessageDescriptor, ServiceDescriptor, Value};
+use prost_reflect::{DynamicMessage, MessageDescriptor, Value};
 
 use self::behavior::Behavior;
 pub(crate) use self::behavior::{is_input_only, is_output_only};
@@ -62,9 +62,7 @@ pub(super) fn lower(
 
 /// Returns the full names of the served methods' requests, and of the messages inside them.
 fn messages_in_requests(entries: &Entries) -> BTreeSet<String> {
-    let methods =
-        entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods);
-    reachable(methods.map(|method| method.input())).into_keys().collect()
+    reachable(entries.methods().map(|method| method.input())).into_keys().collect()
 }
 
 struct RuleReader<'a> {

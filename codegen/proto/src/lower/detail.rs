@@ -3,7 +3,7 @@
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{Detail, OutcomeNumbers};
-use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor};
+use prost_reflect::{EnumDescriptor, Kind, MessageDescriptor};
 
 use super::{Lowering, types};
 use crate::name;
@@ -11,6 +11,8 @@ use crate::options::ServiceOption;
 
 /// Fields with a fixed meaning. All others become fields of the generated errors.
 const MEMBERS: [&str; 5] = ["code", "message", "retryable", "retry_after", "outcome"];
+
+const DURATION: &str = "google.protobuf.Duration";
 
 /// Checks that the message of `error_detail` has the required fields.
 pub(super) fn lower(
@@ -30,7 +32,8 @@ pub(super) fn lower(
     };
     let missing =
         missing(&message, lowering.compiled.pool.get_enum_by_name(&option.errors_from).as_ref());
-    let outcomes = outcome(&message).and_then(|enumeration| numbers(&enumeration));
+    let outcomes =
+        message.get_field_by_name("outcome").and_then(|field| numbers(field.kind().as_enum()?));
     let grouped = types::written_oneofs(&message).next().is_some();
     let (true, Some(outcomes), false) = (missing.is_empty(), outcomes, grouped) else {
         let text = format!("`{}` is not a valid error message type", option.error_detail);
@@ -65,38 +68,27 @@ pub(super) fn lower(
 
 /// The names of required fields that are missing, or have the wrong type or a label.
 fn missing(message: &MessageDescriptor, codes: Option<&EnumDescriptor>) -> Vec<String> {
-    let holds = |name: &str, fits: &dyn Fn(&Kind) -> bool| {
-        let field = message.get_field_by_name(name);
-        field.is_some_and(|field: FieldDescriptor| types::is_plain(&field) && fits(&field.kind()))
+    let fits = |name: &str, kind: Kind| match name {
+        // If `errors_from` is missing, this is reported elsewhere. Any enum is accepted here.
+        "code" => kind.as_enum().is_some_and(|found| codes.is_none_or(|codes| found == codes)),
+        "message" => kind == Kind::String,
+        "retryable" => kind == Kind::Bool,
+        "retry_after" => types::is_message(&kind, DURATION),
+        _ => kind.as_enum().is_some(),
     };
-    // If `errors_from` is missing, this is reported elsewhere. Any enum is accepted here.
-    let is_codes =
-        |kind: &Kind| matches!(kind, Kind::Enum(found) if codes.is_none_or(|codes| found == codes));
     let codes = codes.map_or("an enumeration", EnumDescriptor::full_name);
-    let is_duration = |kind: &Kind| matches!(kind, Kind::Message(found) if found.full_name() == "google.protobuf.Duration");
-    let wanted: [(&str, String, bool); 5] = [
-        ("code", codes.to_owned(), holds("code", &is_codes)),
-        ("message", "string".to_owned(), holds("message", &|kind| *kind == Kind::String)),
-        ("retryable", "bool".to_owned(), holds("retryable", &|kind| *kind == Kind::Bool)),
-        ("retry_after", "google.protobuf.Duration".to_owned(), holds("retry_after", &is_duration)),
-        (
-            "outcome",
-            "an enumeration".to_owned(),
-            holds("outcome", &|kind| matches!(kind, Kind::Enum(_))),
-        ),
+    let wanted = [
+        ("code", codes),
+        ("message", "string"),
+        ("retryable", "bool"),
+        ("retry_after", DURATION),
+        ("outcome", "an enumeration"),
     ];
     wanted
         .into_iter()
-        .filter(|(_, _, there)| !there)
-        .map(|(name, kind, _)| format!("{kind} {name}"))
+        .filter(|(name, _)| !types::plain_kind(message, name).is_some_and(|kind| fits(name, kind)))
+        .map(|(name, kind)| format!("{kind} {name}"))
         .collect()
-}
-
-fn outcome(message: &MessageDescriptor) -> Option<EnumDescriptor> {
-    match message.get_field_by_name("outcome")?.kind() {
-        Kind::Enum(enumeration) => Some(enumeration),
-        _ => None,
-    }
 }
 
 fn numbers(enumeration: &EnumDescriptor) -> Option<OutcomeNumbers> {

@@ -3,7 +3,7 @@
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{EventVariant, Events, FieldKind, Head};
-use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
+use prost_reflect::{Kind, MessageDescriptor};
 
 use super::{Lowering, types};
 use crate::compile::is_own;
@@ -39,7 +39,6 @@ pub(super) fn lower(
         lacks.extend(started.is_none().then_some("a message field `started` in its `oneof`"));
         lacks.extend(done.is_none().then_some("a message field `done` in its `oneof`"));
     }
-    let lowered = assemble(lowering, message, head, happened.as_ref(), done);
     if !lacks.is_empty() {
         let text = format!("`{}` is not a valid event message", message.full_name());
         let mut diagnostic =
@@ -50,18 +49,10 @@ pub(super) fn lower(
                 diagnostic.at(places.span_of(message.path(), message.name()), "this message");
         }
         diagnostics.push(diagnostic.help(format!("add {}", lacks.join(", "))));
+        return None;
     }
-    lowered.filter(|_| lacks.is_empty())
-}
 
-fn assemble(
-    lowering: &Lowering<'_>,
-    message: &MessageDescriptor,
-    head: Option<Head>,
-    happened: Option<&(counterpart_model::rpc::Oneof, Vec<EventVariant>)>,
-    done: Option<&EventVariant>,
-) -> Option<Events> {
-    let (oneof, variants) = happened?;
+    let (oneof, variants) = happened.as_ref()?;
     let before = variants.iter().filter(|variant| variant.name.wire != "done");
     Some(Events {
         message: lowering.message_name(message),
@@ -93,19 +84,16 @@ fn happened(
 }
 
 fn head(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Option<Head> {
-    let singular = |message: &MessageDescriptor, name: &str| {
-        message.get_field_by_name(name).filter(types::is_plain)
-    };
-    let field = singular(message, "head")?;
-    let Kind::Message(head) = field.kind() else { return None };
-    let sequence = singular(&head, "sequence").filter(|field| field.kind() == Kind::Uint64)?;
-    let is_time = |kind: &Kind| matches!(kind, Kind::Message(found) if found.full_name() == "google.protobuf.Timestamp");
-    let at = singular(&head, "at").filter(|field| is_time(&field.kind()))?;
-    let member = |field: &FieldDescriptor| Name::new(field.name(), name::snake(field.name()));
+    let head = types::plain_kind(message, "head")?.as_message()?.clone();
+    types::plain_kind(&head, "sequence").filter(|kind| *kind == Kind::Uint64)?;
+    types::plain_kind(&head, "at")
+        .filter(|kind| types::is_message(kind, "google.protobuf.Timestamp"))?;
+
+    let member = |wire: &str| Name::new(wire, name::snake(wire));
     Some(Head {
-        member: member(&field),
+        member: member("head"),
         message: lowering.message_name(&head),
-        sequence: member(&sequence),
-        at: member(&at),
+        sequence: member("sequence"),
+        at: member("at"),
     })
 }

@@ -34,7 +34,7 @@ use self::paths::Paths;
 pub(crate) use self::rules::{is_input_only, is_output_only};
 use self::selection::{Entries, Selected};
 use self::service_names::{ServiceName, service_names};
-pub(crate) use self::types::value_kind;
+pub(crate) use self::types::{is_message, value_kind};
 use crate::Request;
 use crate::compile::Compiled;
 use crate::declarations::Declarations;

@@ -202,9 +202,18 @@ fn lower_enum(lowering: &Lowering<'_>, enumeration: &EnumDescriptor) -> Enum {
 
 /// Returns true if a field is as proto3 has it without a label: prost makes a message an `Option`,
 /// and nothing else.
-pub(super) fn is_plain(field: &FieldDescriptor) -> bool {
+fn is_plain(field: &FieldDescriptor) -> bool {
     let is_message = field.kind().as_message().is_some();
     !field.is_list() && !field.is_required() && field.supports_presence() == is_message
+}
+
+/// The type of the field `name`, if the message has that field and it's plain.
+pub(super) fn plain_kind(message: &MessageDescriptor, name: &str) -> Option<Kind> {
+    message.get_field_by_name(name).filter(is_plain).map(|field| field.kind())
+}
+
+pub(crate) fn is_message(kind: &Kind, full_name: &str) -> bool {
+    kind.as_message().is_some_and(|message| message.full_name() == full_name)
 }
 
 /// All fields of a message except for the given ones.

@@ -10,6 +10,7 @@ use super::paths::Route;
 use super::schemas::{Schemas, Syntax, Use, nullable, paths_below};
 use super::{Forms, content, described, query};
 use crate::http::{Binding, Body, Segment};
+use crate::lower::is_message;
 
 /// The media type of streams, which have one JSON value in each line.
 const LINES: &str = "application/x-ndjson";
@@ -90,11 +91,10 @@ impl Operation<'_, '_> {
         let mut parameters = query::parameters(&request, usage, omitted, self.schemas);
         // The server derives a missing update mask from the body.
         if binding.http_method == "PATCH" && binding.body != Body::None {
-            let is_mask = |kind: Kind| {
-                kind.as_message().is_some_and(|one| one.full_name() == "google.protobuf.FieldMask")
-            };
-            let mut masks: Vec<_> =
-                request.fields().filter(|field| is_mask(field.kind())).collect();
+            let mut masks: Vec<_> = request
+                .fields()
+                .filter(|field| is_message(&field.kind(), "google.protobuf.FieldMask"))
+                .collect();
             if self.schemas.forms == Forms::Portable {
                 masks.retain(|mask| !mask.name().split('_').any(|word| word == "read"));
             }
@@ -185,7 +185,6 @@ fn path_fields(binding: &Binding) -> Vec<&[FieldDescriptor]> {
 
 /// A `google.api.HttpBody` is sent as its bytes, with its own media type.
 fn raw_content(kind: &Kind) -> Option<Value> {
-    let is_raw =
-        kind.as_message().is_some_and(|message| message.full_name() == "google.api.HttpBody");
+    let is_raw = is_message(kind, "google.api.HttpBody");
     is_raw.then(|| content("*/*", json!({ "type": "string", "format": "binary" })))
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
-use counterpart_model::rpc::{Effect, Input, Output, StrictMethod};
+use counterpart_model::rpc::{Input, Output, StrictMethod};
 use heck::ToSnakeCase;
 use prost_reflect::MethodDescriptor;
 
@@ -46,18 +46,17 @@ pub(super) fn lower(
         return None;
     };
     let errors = known.map_or_default(|known| context.errors(&option, known, diagnostics));
-    let effect = context.effect(&option, diagnostics);
     context.check_stated(&option, diagnostics);
     let output = context.output(&option, diagnostics);
     let input = lowering.message_name(&method.input());
-    let places = lowering.places(&method.parent_service().parent_file());
+    let places = lowering.places(&method.parent_file());
     Some(StrictMethod {
         name: Name::new(method.name(), name::method(method.name())),
         pascal: name::type_prefix(method.name()),
         upper: name::constant(method.name(), &["METHODS", "TAXONOMY", "TIMEOUTS"]),
         operation: option.operation,
         version: option.version,
-        effect: effect?,
+        effect: option.effect?,
         errors,
         timeout: Duration::from_secs(u64::from(option.timeout_seconds)),
         validation: option.validation,
@@ -72,7 +71,7 @@ impl Context<'_, '_> {
     /// The position of a word in the option of the method, or the position of the method if the
     /// word does not occur.
     fn span_of(&self, word: &str) -> counterpart_diagnostic::Span {
-        self.lowering.places(&self.method.parent_service().parent_file()).span_of(&self.at, word)
+        self.lowering.places(&self.method.parent_file()).span_of(&self.at, word)
     }
 
     fn errors(
@@ -130,39 +129,28 @@ impl Context<'_, '_> {
         .help("fix the code, or add it to the enum")
     }
 
-    fn effect(&self, option: &MethodOption, diagnostics: &mut Diagnostics) -> Option<Effect> {
-        if option.effect.is_none() {
-            let message = format!("method `{}` does not specify its effect", self.method.name());
-            diagnostics.push(
-                Diagnostic::error(codes::proto::EFFECT, message)
-                    .at(self.span_of("effect"), "no `effect`")
-                    .help("add `effect: EFFECT_READ`, `EFFECT_MUTATE` or `EFFECT_NEGOTIATE`"),
-            );
-        }
-        option.effect
-    }
-
-    /// Checks the stable name and the timeout.
+    /// Checks that the effect, the stable name and the timeout are specified.
     fn check_stated(&self, option: &MethodOption, diagnostics: &mut Diagnostics) {
-        if option.operation.is_empty() {
-            let message =
-                format!("method `{}` does not specify its operation name", self.method.name());
+        let name = self.method.name();
+        let mut report = |code, subject: &str, key: &str, help: &str| {
+            let message = format!("method `{name}` does not specify its {subject}");
             diagnostics.push(
-                Diagnostic::error(codes::proto::OPERATION, message)
-                    .at(self.span_of("operation"), "no `operation`")
-                    .help(format!(
-                        "add `operation: \"{}\"`",
-                        self.method.name().to_snake_case().replace('_', "-")
-                    )),
+                Diagnostic::error(code, message)
+                    .at(self.span_of(key), format!("no `{key}`"))
+                    .help(help),
             );
+        };
+        if option.effect.is_none() {
+            let help = "add `effect: EFFECT_READ`, `EFFECT_MUTATE` or `EFFECT_NEGOTIATE`";
+            report(codes::proto::EFFECT, "effect", "effect", help);
+        }
+        if option.operation.is_empty() {
+            let help = format!("add `operation: \"{}\"`", name.to_snake_case().replace('_', "-"));
+            report(codes::proto::OPERATION, "operation name", "operation", &help);
         }
         if option.timeout_seconds == 0 {
-            let message = format!("method `{}` does not specify its timeout", self.method.name());
-            diagnostics.push(
-                Diagnostic::error(codes::proto::TIMEOUT, message)
-                    .at(self.span_of("timeout_seconds"), "no `timeout_seconds`")
-                    .help("add `timeout_seconds: 60`"),
-            );
+            let help = "add `timeout_seconds: 60`";
+            report(codes::proto::TIMEOUT, "timeout", "timeout_seconds", help);
         }
     }
 

@@ -120,6 +120,17 @@ pub(crate) fn http_rules(method: &MethodDescriptor) -> Vec<DynamicMessage> {
     std::iter::once(first).chain(more).cloned().collect()
 }
 
+/// The HTTP method and the path template of a `google.api.HttpRule`.
+pub(crate) fn method_and_path(rule: &DynamicMessage) -> Option<(String, String)> {
+    rule.fields().find_map(|(field, value)| match (field.name(), value) {
+        ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
+            Some((field.name().to_uppercase(), path.clone()))
+        }
+        ("custom", Value::Message(custom)) => Some((text(custom, "kind"), text(custom, "path"))),
+        _ => None,
+    })
+}
+
 /// A `google.api.HttpRule` as it is written.
 struct Rule {
     http_method: String,
@@ -130,16 +141,8 @@ struct Rule {
 
 impl Rule {
     fn read(rule: &DynamicMessage) -> Result<Self, String> {
-        let pattern = rule.fields().find_map(|(field, value)| match (field.name(), value) {
-            ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
-                Some((field.name().to_uppercase(), path.clone()))
-            }
-            ("custom", Value::Message(custom)) => {
-                Some((text(custom, "kind"), text(custom, "path")))
-            }
-            _ => None,
-        });
-        let (http_method, path) = pattern.ok_or("it has neither an HTTP method nor a path")?;
+        let (http_method, path) =
+            method_and_path(rule).ok_or("it has neither an HTTP method nor a path")?;
         Ok(Self {
             http_method,
             path,

@@ -13,8 +13,8 @@ use super::usage::Usage;
 use super::version::Version;
 use super::{Comparison, declared, rules};
 use crate::declarations::method_key;
-use crate::http::http_rules;
-use crate::options::{choice, flag, text};
+use crate::http::{http_rules, method_and_path};
+use crate::options::{choice, flag};
 
 /// Groups of differences, each with the direction in which its data is sent.
 pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Difference>)> {
@@ -194,21 +194,12 @@ fn routes(method: &MethodDescriptor) -> BTreeSet<String> {
 }
 
 fn route(rule: &DynamicMessage) -> String {
-    let mut target = String::new();
-    let mut bodies = String::new();
+    let mut route =
+        method_and_path(rule).map_or_default(|(method, path)| format!("{method} {path}"));
     for (field, value) in rule.fields() {
-        match (field.name(), value) {
-            ("body" | "response_body", Value::String(body)) => {
-                bodies.push_str(&format!(", {}: {body}", field.name()));
-            }
-            ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
-                target = format!("{} {path}", field.name().to_uppercase());
-            }
-            ("custom", Value::Message(custom)) => {
-                target = format!("{} {}", text(custom, "kind"), text(custom, "path"));
-            }
-            _ => {}
+        if let (name @ ("body" | "response_body"), Value::String(body)) = (field.name(), value) {
+            route.push_str(&format!(", {name}: {body}"));
         }
     }
-    target + &bodies
+    route
 }

@@ -79,29 +79,18 @@ impl<'c> Builder<'c, '_> {
     }
 }
 
-fn group<'c>(types: &'c Types, mut ty: &'c Type) -> Option<Group<'c>> {
-    let mut has_rules = false;
-    for _ in 0..=2 * types.len() {
-        let definition = match ty {
-            Type::Map(_) => return Some(Group::Whole),
-            Type::Nullable(inner) => {
-                ty = inner;
-                continue;
-            }
-            Type::Named(id) | Type::Boxed(id) => types.get(*id),
-            _ => return None,
-        };
-        has_rules |= !definition.assertions.is_empty();
-        match &definition.shape {
-            Shape::Alias(inner) | Shape::Newtype(inner) => ty = inner,
-            Shape::Object(object) => {
-                let Object { pins, patterns, min_members, max_members, .. } = object;
-                has_rules |= !pins.is_empty() || !patterns.is_empty();
-                has_rules |= min_members.or(*max_members).is_some();
-                return Some(if has_rules { Group::Whole } else { Group::Properties(object) });
-            }
-            Shape::Enum(_) | Shape::Tagged(_) | Shape::Untagged(_) => return None,
-        }
+fn group<'c>(types: &'c Types, ty: &'c Type) -> Option<Group<'c>> {
+    let inner = types.behind(ty);
+    if matches!(inner, Type::Map(_)) {
+        return Some(Group::Whole);
     }
-    None
+
+    let Shape::Object(object) = &types.definition_of(inner)?.shape else { return None };
+    let Object { pins, patterns, min_members, max_members, .. } = object;
+    let mut definitions = types.chain(ty).filter_map(|ty| types.definition_of(ty));
+    let has_rules = definitions.any(|definition| !definition.assertions.is_empty())
+        || !pins.is_empty()
+        || !patterns.is_empty()
+        || min_members.or(*max_members).is_some();
+    Some(if has_rules { Group::Whole } else { Group::Properties(object) })
 }

@@ -20,7 +20,8 @@ use crate::constraints::Constraint;
 impl<'c> Builder<'c, '_> {
     /// Adds the schema of a property, parameter, header or media type to its node.
     pub(super) fn schema(&mut self, node: &mut Node, ty: &'c Type) {
-        node.state(Topic::Nullable, self.is_nullable(ty));
+        let is_nullable = self.contract.types.chain(ty).any(|ty| matches!(ty, Type::Nullable(_)));
+        node.state(Topic::Nullable, is_nullable);
         let ty = without_null(ty);
         self.remark_state(node, "in a `Box` in Rust", matches!(ty, Type::Boxed(_)));
         let schema = if let Some(id) = ty.definition_id() {
@@ -31,22 +32,6 @@ impl<'c> Builder<'c, '_> {
             self.graph.add(schema)
         };
         node.part(Part::Schema, schema);
-    }
-
-    /// Whether null is a value of the type or of what it refers to.
-    fn is_nullable(&self, ty: &Type) -> bool {
-        let mut ty = ty;
-        for _ in 0..=self.contract.types.len() {
-            ty = match ty {
-                Type::Nullable(_) => return true,
-                Type::Named(id) | Type::Boxed(id) => match &self.contract.types.get(*id).shape {
-                    Shape::Alias(inner) | Shape::Newtype(inner) => inner,
-                    _ => return false,
-                },
-                _ => return false,
-            };
-        }
-        false
     }
 
     /// The node of a definition. One that only gives another one a second name has no node of its
@@ -256,31 +241,22 @@ impl<'c> Builder<'c, '_> {
 
     /// The JSON type of every value of a type, if they have one in common.
     fn json_type(&self, ty: &Type) -> Option<&'static str> {
-        let mut ty = without_null(ty);
-        for _ in 0..=self.contract.types.len() {
-            return match ty {
-                Type::Json | Type::Null | Type::Nullable(_) => None,
-                Type::Boolean => Some("boolean"),
-                Type::Integer(_) | Type::Number(_) => Some("number"),
-                Type::Text(_) | Type::Cursor(_) => Some("string"),
-                Type::Literal(value) => kind_of([value]).map(Kind::words),
-                Type::Array(_) | Type::Tuple(_) => Some("array"),
-                Type::Map(_) => Some("object"),
-                Type::Named(id) | Type::Boxed(id) => match &self.contract.types.get(*id).shape {
-                    Shape::Object(_) | Shape::Tagged(_) => Some("object"),
-                    Shape::Enum(values) => {
-                        kind_of(values.variants.iter().map(|variant| &variant.value))
-                            .map(Kind::words)
-                    }
-                    Shape::Untagged(_) => None,
-                    Shape::Alias(inner) | Shape::Newtype(inner) => {
-                        ty = without_null(inner);
-                        continue;
-                    }
-                },
-            };
+        match self.contract.types.behind(ty) {
+            Type::Json | Type::Null | Type::Nullable(_) => None,
+            Type::Boolean => Some("boolean"),
+            Type::Integer(_) | Type::Number(_) => Some("number"),
+            Type::Text(_) | Type::Cursor(_) => Some("string"),
+            Type::Literal(value) => kind_of([value]).map(Kind::words),
+            Type::Array(_) | Type::Tuple(_) => Some("array"),
+            Type::Map(_) => Some("object"),
+            Type::Named(id) | Type::Boxed(id) => match &self.contract.types.get(*id).shape {
+                Shape::Object(_) | Shape::Tagged(_) => Some("object"),
+                Shape::Enum(values) => {
+                    kind_of(values.variants.iter().map(|variant| &variant.value)).map(Kind::words)
+                }
+                Shape::Untagged(_) | Shape::Alias(_) | Shape::Newtype(_) => None,
+            },
         }
-        None
     }
 
     fn type_in_place(&mut self, node: &mut Node, ty: &'c Type) {

@@ -6,6 +6,7 @@
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 
 use counterpart_diagnostic::Span;
 use counterpart_model::{Place, Status, TypeId};
@@ -242,6 +243,15 @@ impl Node {
     /// Adds a value of a fact, if there is one.
     pub(super) fn value(&mut self, topic: impl Into<Topic>, value: Option<impl ToString>) {
         self.values(topic, value.map(|value| value.to_string()));
+    }
+
+    /// Adds values of a fact that are names or code, so each is put in backticks.
+    pub(super) fn quoted(
+        &mut self,
+        topic: impl Into<Topic>,
+        texts: impl IntoIterator<Item = impl Display>,
+    ) {
+        self.values(topic, texts.into_iter().map(|text| format!("`{text}`")));
     }
 
     /// Adds a state, if it holds.

@@ -55,7 +55,7 @@ impl<'c> Builder<'c, '_> {
         };
         let key = match place {
             Place::Path => {
-                node.value(Topic::Name, Some(format!("`{}`", name.wire)));
+                node.quoted(Topic::Name, [&name.wire]);
                 position_in_path(path, &name.wire)
                     .map_or_else(|| name.wire.clone(), |position| position.to_string())
             }
@@ -176,7 +176,7 @@ impl<'c> Builder<'c, '_> {
         let mut node = Node::default();
         self.remark(&mut node, Topic::RustName, &name.rust);
         schema::presence(&mut node, presence);
-        node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
+        node.quoted(Topic::MediaType, [self.media_type(media_type)]);
         node.data.media_type = Some(media_type.clone());
         node.state(Topic::Repeatable, *repeated);
         if self.is_for_verdicts() {

@@ -51,7 +51,7 @@ impl<'c> Builder<'c, '_> {
             }
             // An optional object's properties are only required once one of them is sent.
             for other in required.clone().filter(|other| is_optional && other.name != *name) {
-                node.value(Topic::RequiredProperty, Some(format!("`{}`", other.name.wire)));
+                node.quoted(Topic::RequiredProperty, [&other.name.wire]);
                 node.data.required.push(other.name.wire.clone());
             }
             all.push((name.wire.clone(), self.graph.add(node)));

@@ -52,11 +52,11 @@ impl<'c> Builder<'c, '_> {
         node.origin = Some(origin);
         let Some(details) = self.details(origin) else { return };
         node.state(Topic::ReadOnly, details.is_read_only);
-        node.values(Topic::Unenforced, quoted(&details.unenforced));
+        node.quoted(Topic::Unenforced, &details.unenforced);
         let id_texts = details.id_texts.iter();
         node.id_texts.extend(id_texts.map(|(shown, id)| (format!("`{shown}`"), format!("`{id}`"))));
         node.values(Topic::KnownValue, details.known_values.iter().cloned());
-        node.values(Topic::Server, quoted(&details.servers));
+        node.quoted(Topic::Server, &details.servers);
         node.values(
             Topic::Callback,
             details.callbacks.iter().map(|(name, url)| format!("`{name}` to `{url}`")),
@@ -92,10 +92,7 @@ impl<'c> Builder<'c, '_> {
         let path = path.split('#').next().unwrap_or_default();
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         route(&mut node, method, path);
-        node.values(
-            Topic::FixedQuery,
-            query.split('&').filter(|pair| !pair.is_empty()).map(|pair| format!("`{pair}`")),
-        );
+        node.quoted(Topic::FixedQuery, query.split('&').filter(|pair| !pair.is_empty()));
         node.state(Topic::Webhook, *is_webhook);
         Operation { name, service: None, node: self.graph.add(node) }
     }
@@ -104,7 +101,7 @@ impl<'c> Builder<'c, '_> {
     pub(super) fn deployment(&mut self, document: &mut Node) {
         let Some(remainder) = self.remainder else { return };
         document.origin = remainder.servers_span.or(document.origin);
-        document.values(Topic::Server, quoted(&remainder.servers));
+        document.quoted(Topic::Server, &remainder.servers);
         // Unlike the servers of the contract, these URLs cover every value of a variable.
         let server = |url: &String| Server {
             url: url.clone(),
@@ -126,7 +123,7 @@ impl<'c> Builder<'c, '_> {
                 ..Node::default()
             };
             for (words, value) in remainder.schemes.get(&scheme.name.wire).into_iter().flatten() {
-                node.value(words.clone(), Some(format!("`{value}`")));
+                node.quoted(words.clone(), [value]);
             }
             self.remark(&mut node, Topic::RustName, &scheme.name.rust);
             document.part(Part::Section(self.schemes.words(scheme)), self.graph.add(node));
@@ -178,8 +175,4 @@ fn unread(content: Fingerprint, role: Role) -> Node {
     let mut node = Node { origin: Some(content.span), role, ..Node::default() };
     node.value(Topic::Fingerprint, Some(content.hash));
     node
-}
-
-fn quoted(texts: &BTreeSet<String>) -> impl Iterator<Item = String> {
-    texts.iter().map(|text| format!("`{text}`"))
 }

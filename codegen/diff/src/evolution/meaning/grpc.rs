@@ -90,7 +90,7 @@ impl<'c> Builder<'c, '_> {
             origin: _,
         } = method;
         let mut node = Node::default();
-        node.value("stable name", Some(format!("`{operation}`")));
+        node.quoted("stable name", [operation]);
         node.value("version", Some(format!("{}.{}", version.0, version.1)));
         node.value("effect", Some(effect.word()));
         node.value("deadline", Some(format!("{} s", timeout.as_secs_f64())));
@@ -157,14 +157,13 @@ impl<'c> Builder<'c, '_> {
     fn declared_error(&mut self, error: &'c DeclaredError) -> NodeId {
         let DeclaredError { name, status, reason, domain, detail, message, docs: _ } = error;
         let mut node = Node { name: Some(Component::Problem(name.clone())), ..Node::default() };
-        let quoted = |text: &Option<String>| text.as_ref().map(|text| format!("`{text}`"));
         node.value("gRPC status", Some(status.wire));
-        node.value("reason", quoted(reason));
-        node.value("domain", quoted(domain));
-        node.value("message", quoted(message));
+        node.quoted("reason", reason);
+        node.quoted("domain", domain);
+        node.quoted("message", message);
         if let Some(detail) = detail {
             // The name is sent, in the URL of the type.
-            node.value("detail", Some(format!("`{}`", detail.wire)));
+            node.quoted("detail", [&detail.wire]);
             node.part(Part::Schema, self.reference(&detail.wire));
         }
         self.graph.add(node)
@@ -197,7 +196,7 @@ impl<'c> Builder<'c, '_> {
             others: _,
         } = detail;
         node.value("protocol version", Some(format!("{major}.{minor}")));
-        node.value("error domain", Some(format!("`{domain}`")));
+        node.quoted("error domain", [domain]);
         node.part(Part::Response("error details".to_owned()), self.holding(&message.wire));
     }
 
@@ -247,7 +246,7 @@ impl<'c> Builder<'c, '_> {
             node.values(Topic::ENUM, values.iter().map(value));
         } else {
             // A type of another package, such as `google.protobuf.Timestamp`.
-            node.value(Topic::TYPE, Some(format!("`{name}`")));
+            node.quoted(Topic::TYPE, [name]);
         }
         node
     }
@@ -273,8 +272,8 @@ impl<'c> Builder<'c, '_> {
         node.value(Topic::FieldNumber, Some(number));
         node.value("occurrence", Some(occurrence(cardinality)));
         let group = oneof.and_then(|at| message.oneofs.get(at));
-        node.value("group", group.map(|group| format!("`{}`", group.name.wire)));
-        node.value("default", default.as_ref().map(|default| format!("`{default}`")));
+        node.quoted("group", group.map(|group| &group.name.wire));
+        node.quoted("default", default);
         node.state("secret", *secret);
         node.state("opaque", *opaque);
         node.state(Topic::Required, *required);

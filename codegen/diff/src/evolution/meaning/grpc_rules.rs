@@ -62,7 +62,7 @@ pub(super) fn add_to_field(contract: &Contract, message: &Message, field: &Field
 
 fn add_expressions(contract: &Contract, owner: &str, node: &mut Node) {
     let expressions = contract.rules.expressions.get(owner).into_iter().flatten();
-    node.values("CEL rule", expressions.map(|expression| format!("`{expression}`")));
+    node.quoted("CEL rule", expressions);
 }
 
 fn add_value(

@@ -38,7 +38,7 @@ impl<'c> Builder<'c, '_> {
             Topic::FixedQuery,
             query.iter().map(|(name, value)| format!("`{name}={value}`")),
         );
-        node.value(Topic::OperationId, Some(format!("`{}`", names.wire)));
+        node.quoted(Topic::OperationId, [&names.wire]);
         self.remark(&mut node, Topic::RustName, &format!("{}, {}", names.method, names.request));
         self.remark_state(&mut node, Topic::Deprecated, *deprecated);
         let handler = match served {

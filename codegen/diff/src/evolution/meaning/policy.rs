@@ -54,7 +54,7 @@ impl<'c> Builder<'c, '_> {
     fn audit(&mut self, operation: &mut Node, audit: &'c Audit) {
         let Audit { relation, when, place, context } = audit;
         let mut node = Node { role: Role::Audit, ..Node::default() };
-        node.value("relation", Some(format!("`{relation}`")));
+        node.quoted("relation", [relation]);
         node.value("time", Some(audit_time(*when)));
         node.value("writer", Some(audit_writer(*place)));
         for member in context {
@@ -82,13 +82,10 @@ impl<'c> Builder<'c, '_> {
         let Page { items, next, limit, cursor: Cursor { parameter, position, bind }, item: _ } =
             page;
         let mut node = Node { role: Role::Protocol, ..Node::default() };
-        node.value("property with the items", Some(format!("`{}`", items.wire)));
-        node.value("property with the next cursor", Some(format!("`{}`", next.wire)));
-        node.value(
-            "parameter that limits a page",
-            limit.as_ref().map(|limit| format!("`{}`", limit.wire)),
-        );
-        node.value("parameter that takes the cursor", Some(format!("`{}`", parameter.wire)));
+        node.quoted("property with the items", [&items.wire]);
+        node.quoted("property with the next cursor", [&next.wire]);
+        node.quoted("parameter that limits a page", limit.as_ref().map(|limit| &limit.wire));
+        node.quoted("parameter that takes the cursor", [&parameter.wire]);
         node.values("binding of the cursor", bind.iter().copied().map(bind_words));
         self.schema(&mut node, position);
         operation.part(Part::Section("pagination".to_owned()), self.graph.add(node));
@@ -109,9 +106,9 @@ impl<'c> Builder<'c, '_> {
         let poll =
             self.contract.operations.get(*poll).map_or_default(|poll| poll.names.wire.as_str());
         node.value("status of the first response", Some(status));
-        node.value("property with the id", Some(format!("`{}`", id.wire)));
-        node.value("operation that reports the state", Some(format!("`{poll}`")));
-        node.value("parameter that takes the id", Some(format!("`{}`", poll_parameter.wire)));
+        node.quoted("property with the id", [&id.wire]);
+        node.quoted("operation that reports the state", [poll]);
+        node.quoted("parameter that takes the id", [&poll_parameter.wire]);
         let running = format!("`{}` is {}", running_field.wire, json(running_value));
         node.value("condition for unfinished work", Some(running));
         node.value("time between two polls", Some(format!("{interval_ms} ms")));
@@ -128,12 +125,8 @@ impl<'c> Builder<'c, '_> {
                 RejectRule::Member(name) => format!("`{name}`"),
                 RejectRule::Empty => "an empty request body".to_owned(),
             };
-            let code = self
-                .contract
-                .problems
-                .get(problem.0 as usize)
-                .map(|problem| format!("`{}`", problem.code));
-            node.value(Topic::Rejection(subject.clone()), code);
+            let code = self.contract.problems.get(problem.0 as usize).map(|problem| &problem.code);
+            node.quoted(Topic::Rejection(subject.clone()), code);
             order.push(subject);
         }
         node.fact(Topic::OrderOfRejections, Fact::Order(order));

@@ -38,8 +38,8 @@ impl<'c> Builder<'c, '_> {
         let role = Role::Problem(Status::Exact(*status));
         let mut node = Node { name, role, origin: Some(origin.span), ..Node::default() };
         self.remark(&mut node, Topic::RustName, rust);
-        node.value("property with the code", Some(format!("`{discriminator}`")));
-        node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
+        node.quoted("property with the code", [discriminator]);
+        node.quoted(Topic::MediaType, [self.media_type(media_type)]);
         node.data.media_type = Some(self.media_type(media_type));
         node.state(Topic::Closed, *closed);
         node.value(Topic::Advice, retry.as_ref().map(advice));

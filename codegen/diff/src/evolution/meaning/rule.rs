@@ -39,9 +39,9 @@ impl<'c> Builder<'c, '_> {
             Assertion::MinItems(limit) => constrain(node, Constraint::MinItems(*limit), limit),
             Assertion::MaxItems(limit) => constrain(node, Constraint::MaxItems(*limit), limit),
             Assertion::UniqueItems => keywords::unique_items(node),
-            Assertion::UniqueBy(names) => node.values(Topic::UniqueBy, quoted(names)),
+            Assertion::UniqueBy(names) => node.quoted(Topic::UniqueBy, names),
             Assertion::Required(names) => {
-                node.values(Topic::RequiredProperty, quoted(names));
+                node.quoted(Topic::RequiredProperty, names);
                 node.data.required.extend_from_slice(names);
             }
             Assertion::MinMembers(limit) => {
@@ -51,7 +51,7 @@ impl<'c> Builder<'c, '_> {
                 constrain(node, Constraint::MaxProperties(*limit), limit);
             }
             Assertion::DependentRequired(name, others) => {
-                node.values(Topic::Dependency(name.clone()), quoted(others));
+                node.quoted(Topic::Dependency(name.clone()), others);
                 node.data.dependent.extend(others.iter().chain([name]).cloned());
             }
             Assertion::Named(id) => {
@@ -159,10 +159,6 @@ impl<'c> Builder<'c, '_> {
         self.rules(&mut node, rules);
         self.graph.add(node)
     }
-}
-
-fn quoted(names: &[String]) -> impl Iterator<Item = String> {
-    names.iter().map(|name| format!("`{name}`"))
 }
 
 fn type_name(ty: JsonType) -> String {

@@ -192,7 +192,7 @@ impl<'c> Builder<'c, '_> {
         let TaggedUnion { tag, variants } = union;
         kind(node, Kind::OneOf);
         node.data.discriminator = Some(tag.clone());
-        node.value(Topic::Discriminator, Some(format!("`{tag}`")));
+        node.quoted(Topic::Discriminator, [tag]);
         for variant in variants {
             let id = self.variant(variant);
             variant.tags.iter().for_each(|tag| node.part(Part::Variant(tag.clone()), id));
@@ -210,10 +210,7 @@ impl<'c> Builder<'c, '_> {
     fn untagged(&mut self, node: &mut Node, union: &'c UntaggedUnion) {
         let UntaggedUnion { rule, variants, selector } = union;
         node.data.discriminator = selector.as_ref().map(|selector| selector.property.clone());
-        node.value(
-            Topic::Discriminator,
-            selector.as_ref().map(|selector| format!("`{}`", selector.property)),
-        );
+        node.quoted(Topic::Discriminator, selector.as_ref().map(|selector| &selector.property));
         if let Role::Definition { has_selector, .. } = &mut node.role {
             *has_selector = selector.is_some();
         }
@@ -303,7 +300,7 @@ impl<'c> Builder<'c, '_> {
         if *unique {
             keywords::unique_items(node);
         }
-        node.values(Topic::UniqueBy, unique_by.iter().map(|name| format!("`{name}`")));
+        node.quoted(Topic::UniqueBy, unique_by);
         node.part(Part::Items, self.holding(items));
     }
 

@@ -280,6 +280,21 @@ impl Node {
         self.parts.get(part)?.first().copied()
     }
 
+    /// Each part with its first node.
+    pub(super) fn firsts(&self) -> impl Iterator<Item = (&Part, NodeId)> {
+        self.parts.iter().filter_map(|(part, nodes)| Some((part, *nodes.first()?)))
+    }
+
+    /// The variants of a union, or the alternatives of a condition.
+    pub(super) fn variants(&self) -> impl Iterator<Item = (&Part, NodeId)> {
+        let parts = self.parts.iter().filter(|(part, _)| part.is_variant());
+        parts.flat_map(|(part, nodes)| nodes.iter().map(move |node| (part, *node)))
+    }
+
+    pub(super) fn has_selector(&self) -> bool {
+        matches!(self.role, Role::Definition { has_selector: true, .. })
+    }
+
     /// Returns true if a keyword of the schema depends on the properties or items that its other
     /// keywords evaluate.
     pub(super) fn has_unevaluated(&self) -> bool {

@@ -49,7 +49,7 @@ type Name<'g> = (&'g str, &'g Part, NodeId);
 
 fn query<'g>(graph: &'g Graph, operation: &'g Node) -> Vec<Name<'g>> {
     let mut names = Vec::new();
-    for (part, id) in operation.parts.iter().filter_map(|(part, ids)| Some((part, *ids.first()?))) {
+    for (part, id) in operation.firsts() {
         let node = graph.node(id);
         if let Some(exploded) = &node.data.exploded {
             names.extend(exploded.iter().map(|(name, id)| (name.as_str(), part, *id)));

@@ -3,7 +3,7 @@
 
 use counterpart_model::Literal;
 
-use super::super::graph::{Graph, Node, NodeId, Part, Role};
+use super::super::graph::{Graph, Node, NodeId, Part};
 use super::super::topic::Topic;
 use super::Pairing;
 
@@ -34,14 +34,11 @@ pub(super) fn pair_variants<'g>(
     let names = unions.map(|union| union.data.discriminator.as_deref());
     let ([Some(name), None] | [None, Some(name)]) = names else { return None };
     // A selector can choose among variants that overlap, so losing it changes more.
-    if unions.iter().any(|one| matches!(one.role, Role::Definition { has_selector: true, .. })) {
+    if unions.iter().any(|one| one.has_selector()) {
         return None;
     }
 
-    let [old, new] = unions.map(|union| {
-        let parts = union.parts.iter().filter(|(part, _)| part.is_variant());
-        parts.flat_map(|(part, nodes)| nodes.iter().map(move |node| (part, *node))).collect()
-    });
+    let [old, new] = unions.map(|union| union.variants().collect());
     let mut pairing = Pairing::new(old, new);
     pairing.by(|(part, variant)| {
         if let Part::Variant(tag) = part {

@@ -192,8 +192,7 @@ impl<'c, 'g> Walk<'c, 'g> {
 
         let name = |id: NodeId| self.node(id).facts.get(&Topic::Name);
         let [old, new] = [old, new].map(|operation| {
-            let all = operation.parts.iter().filter_map(|(part, ids)| Some((part, *ids.first()?)));
-            all.filter(|(_, id)| name(*id).is_some()).collect::<Vec<_>>()
+            operation.firsts().filter(|(_, id)| name(*id).is_some()).collect::<Vec<_>>()
         });
         parts.retain(|part| old.iter().chain(&new).all(|(other, _)| other != part));
         let mut pairing = Pairing::new(old, new);
@@ -485,6 +484,5 @@ impl<'c, 'g> Walk<'c, 'g> {
 
 /// The parts that `node` has and `other` lacks.
 fn only_in<'g>(node: &'g Node, other: &'g Node) -> impl Iterator<Item = (&'g Part, NodeId)> {
-    let parts = node.parts.iter().filter(|(part, _)| !other.parts.contains_key(part));
-    parts.filter_map(|(part, nodes)| Some((part, *nodes.first()?)))
+    node.firsts().filter(|(part, _)| !other.parts.contains_key(part))
 }

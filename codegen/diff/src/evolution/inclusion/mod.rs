@@ -14,7 +14,7 @@ use std::collections::HashSet;
 use super::classes::Classes;
 use super::compare::Comparison;
 use super::data::{Data, Kind};
-use super::graph::{Fact, Graph, Node, NodeId, Part, Role};
+use super::graph::{Fact, Graph, Node, NodeId, Part};
 use super::topic::Topic;
 pub(super) use proof::Proofs;
 
@@ -37,7 +37,7 @@ impl<'c> Values<'c> {
     /// reject it for that.
     pub(super) fn can_overlap(self, union: NodeId, part: &Part, variant: NodeId) -> bool {
         let union = self.graph.node(union);
-        if matches!(union.role, Role::Definition { has_selector: true, .. }) {
+        if union.has_selector() {
             return part.is_variant();
         }
         let variants =
@@ -191,13 +191,10 @@ impl<'c> Values<'c> {
     fn excludes(self, object: &Node, other: &Node, depth: usize) -> bool {
         let is_closed = other.has(Topic::Closed)
             && !other.parts.keys().any(|part| matches!(part, Part::Matching(_)));
-        let mut properties =
-            object.parts.iter().filter(|(part, _)| matches!(part, Part::Property(_)));
-        properties.any(|(part, nodes)| {
-            let required = nodes.first().filter(|own| self.graph.node(**own).has(Topic::Required));
-            required.is_some_and(|own| {
-                other.first(part).map_or(is_closed, |other| self.are_disjoint(*own, other, depth))
-            })
+        let mut properties = object.firsts().filter(|(part, _)| matches!(part, Part::Property(_)));
+        properties.any(|(part, own)| {
+            self.graph.node(own).has(Topic::Required)
+                && other.first(part).map_or(is_closed, |other| self.are_disjoint(own, other, depth))
         })
     }
 

@@ -12,7 +12,7 @@ use super::super::data::Kind;
 use super::super::graph::{Graph, Node, NodeId, Part};
 use super::super::topic::Topic;
 use super::Values;
-use super::subset::{ALTERNATIVES, Subset, Tag, has_selector, tag, variants};
+use super::subset::{ALTERNATIVES, Subset, Tag, tag};
 use crate::constraints::{Keyword, Relation};
 use crate::verdict::Side;
 
@@ -212,12 +212,12 @@ impl<'c> Proof<'c> {
             let is_accepted =
                 self.values.schema(variant).is_some_and(|schema| self.fits(schema, &tags, narrow))
                     || tags.is_empty() && self.node(variant).has(Topic::Nullable) && is_null();
-            let mut others = variants(node).filter(|(_, other)| *other != variant);
+            let mut others = node.variants().filter(|(_, other)| *other != variant);
             is_accepted
                 && (!self.values.can_overlap(union, part, variant)
                     || others.all(|(_, it)| self.excludes(it, narrow)))
         };
-        !has_selector(node) && variants(node).any(fits) && self.satisfies(node, narrow)
+        !node.has_selector() && node.variants().any(fits) && self.satisfies(node, narrow)
     }
 
     /// Returns true if a variant certainly accepts no value of a subset.
@@ -267,7 +267,7 @@ impl<'c> Proof<'c> {
     }
 
     fn satisfies_alternative(self, keyword: &Part, condition: NodeId, narrow: &Subset<'c>) -> bool {
-        let all = || variants(self.node(condition)).map(|(_, alternative)| alternative);
+        let all = || self.node(condition).variants().map(|(_, alternative)| alternative);
         let is_equal = |one| narrow.layers.iter().any(|own| self.values.on_wire.same(*own, one));
         let holds = |one| is_equal(one) || self.step(1, || self.satisfies(self.node(one), narrow));
         let fails = |one| {

@@ -155,8 +155,8 @@ impl<'c> Proof<'c> {
 }
 
 fn properties(object: &Node) -> impl Iterator<Item = (&str, NodeId)> {
-    object.parts.iter().filter_map(|(part, nodes)| match part {
-        Part::Property(name) => Some((name.as_str(), *nodes.first()?)),
+    object.firsts().filter_map(|(part, node)| match part {
+        Part::Property(name) => Some((name.as_str(), node)),
         _ => None,
     })
 }

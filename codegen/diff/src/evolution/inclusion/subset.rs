@@ -3,7 +3,7 @@
 use counterpart_model::Literal;
 
 use super::super::data::Kind;
-use super::super::graph::{Graph, Node, NodeId, Part, Role};
+use super::super::graph::{Graph, Node, NodeId, Part};
 use super::super::topic::Topic;
 use crate::constraints::{Constraint, Constraints, JsonTypes};
 
@@ -78,7 +78,7 @@ impl<'g> Subset<'g> {
         let last = graph.node(*self.layers.last()?);
         if last.data.kind.is_some_and(Kind::is_union) {
             let mut all = Vec::new();
-            for (part, variant) in variants(last) {
+            for (part, variant) in last.variants() {
                 let tags: Vec<Tag<'g>> = self.tags.iter().copied().chain(tag(last, part)).collect();
                 all.extend(Self::of_variant(graph, self.whole, variant, &tags)?);
             }
@@ -93,7 +93,7 @@ impl<'g> Subset<'g> {
             constraints: self.constraints.and(&graph.node(alternative).data.constraints),
             ..self.clone()
         };
-        Some(variants(graph.node(condition)).map(narrowed).collect())
+        Some(graph.node(condition).variants().map(narrowed).collect())
     }
 }
 
@@ -101,19 +101,9 @@ impl<'g> Subset<'g> {
 /// same Rust type.
 pub(super) static ALTERNATIVES: [Part; 2] = [Part::Condition("anyOf"), Part::Condition("oneOf")];
 
-/// The variants of a union, or the alternatives of a condition.
-pub(super) fn variants(union: &Node) -> impl Iterator<Item = (&Part, NodeId)> {
-    let parts = union.parts.iter().filter(|(part, _)| part.is_variant());
-    parts.flat_map(|(part, nodes)| nodes.iter().map(move |node| (part, *node)))
-}
-
 /// The tag that all values of a variant have. With a selector, values without it are valid too.
 pub(super) fn tag<'g>(union: &'g Node, part: &'g Part) -> Option<Tag<'g>> {
     let Part::Variant(value) = part else { return None };
-    let property = union.data.discriminator.as_deref().filter(|_| !has_selector(union))?;
+    let property = union.data.discriminator.as_deref().filter(|_| !union.has_selector())?;
     Some(Tag { property, value })
-}
-
-pub(super) fn has_selector(union: &Node) -> bool {
-    matches!(union.role, Role::Definition { has_selector: true, .. })
 }

@@ -47,12 +47,7 @@ impl<'c> Builder<'c, '_> {
         node.state(Topic::AllowEmpty, *allow_empty);
         self.schema(&mut node, ty);
         node.data.exploded = self.exploded(parameter);
-        let words = match place {
-            Place::Path => "path parameter",
-            Place::Query => "query parameter",
-            Place::Header => "header parameter",
-            Place::Cookie => "cookie parameter",
-        };
+        let words = format!("{} parameter", place.as_str());
         let key = match place {
             Place::Path => {
                 node.quoted(Topic::Name, [&name.wire]);

@@ -19,9 +19,11 @@ mod rule;
 mod schema;
 mod security;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
-use counterpart_model::{Contract, Outside, OutsideAnswer, PreparedId, Remainder, TypeId};
+use counterpart_model::{
+    Contract, Outside, OutsideAnswer, PreparedId, ProblemId, Remainder, TypeId,
+};
 
 use super::graph::{Graph, Node, NodeId, Role};
 use super::topic::Topic;
@@ -74,8 +76,8 @@ struct Builder<'c, 'g> {
     schemes: &'g Schemes,
     graph: &'g mut Graph,
     /// The node of each definition that was referred to.
-    definitions: Vec<Option<NodeId>>,
-    problems: Vec<Option<NodeId>>,
+    definitions: HashMap<TypeId, NodeId>,
+    problems: HashMap<ProblemId, NodeId>,
     /// Definitions whose node is still empty: references are followed one after the other, not
     /// inside each other.
     waiting: Vec<(TypeId, NodeId)>,
@@ -88,9 +90,15 @@ impl<'c, 'g> Builder<'c, 'g> {
         schemes: &'g Schemes,
         graph: &'g mut Graph,
     ) -> Self {
-        let definitions = vec![None; contract.types.len()];
-        let problems = vec![None; contract.problems.len()];
-        Self { contract, remainder, schemes, graph, definitions, problems, waiting: Vec::new() }
+        Self {
+            contract,
+            remainder,
+            schemes,
+            graph,
+            definitions: HashMap::new(),
+            problems: HashMap::new(),
+            waiting: Vec::new(),
+        }
     }
 
     fn meaning(mut self) -> Meaning<'c> {

@@ -13,8 +13,8 @@ use crate::constraints::{Constraint, JsonTypes};
 impl<'c> Builder<'c, '_> {
     /// The node of a problem.
     pub(super) fn problem(&mut self, id: ProblemId, problem: &'c Problem) -> NodeId {
-        if let Some(node) = self.problems.get(id.0 as usize).copied().flatten() {
-            return node;
+        if let Some(node) = self.problems.get(&id) {
+            return *node;
         }
         // Title and detail are among the properties, the status is part of the response.
         let Problem {
@@ -50,9 +50,7 @@ impl<'c> Builder<'c, '_> {
         }
         self.headers(&mut node, headers);
         let node = self.graph.add(node);
-        if let Some(slot) = self.problems.get_mut(id.0 as usize) {
-            *slot = Some(node);
-        }
+        self.problems.insert(id, node);
         node
     }
 

@@ -45,13 +45,11 @@ impl<'c> Builder<'c, '_> {
                 None => break,
             }
         }
-        if let Some(node) = self.definitions.get(id.0 as usize).copied().flatten() {
-            return node;
+        if let Some(node) = self.definitions.get(&id) {
+            return *node;
         }
         let node = self.graph.add(Node::default());
-        if let Some(slot) = self.definitions.get_mut(id.0 as usize) {
-            *slot = Some(node);
-        }
+        self.definitions.insert(id, node);
         self.waiting.push((id, node));
         node
     }

@@ -17,6 +17,7 @@ use super::{Include, Input, InputFile, Role};
 use crate::documents::{Document, Documents, Files, read};
 use crate::library;
 
+#[derive(Default)]
 pub(super) struct Graph<'a> {
     includes: &'a [Include],
     /// The roots of the entry files that are in no include folder.
@@ -50,16 +51,7 @@ enum Origin {
 
 impl<'a> Graph<'a> {
     pub(super) fn new(includes: &'a [Include]) -> Self {
-        let by_name = BTreeMap::new();
-        let by_identity = BTreeMap::new();
-        Self {
-            includes,
-            implied_roots: Vec::new(),
-            nodes: Vec::new(),
-            by_name,
-            by_identity,
-            sets: Vec::new(),
-        }
+        Self { includes, ..Self::default() }
     }
 
     pub(super) fn add_file(&mut self, path: &Path) {

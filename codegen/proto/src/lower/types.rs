@@ -84,11 +84,11 @@ pub(super) fn lower_oneof(
     message: &MessageDescriptor,
     oneof: &OneofDescriptor,
 ) -> Oneof {
-    let inner: Vec<String> =
-        message.child_messages().map(|inner| name::pascal(inner.name())).collect();
-    let inner_enums = message.child_enums().map(|inner| name::pascal(inner.name()));
     let mut rust = name::pascal(oneof.name());
-    if inner.contains(&rust) || inner_enums.into_iter().any(|inner| inner == rust) {
+    let is_same = |inner: &str| name::pascal(inner) == rust;
+    if message.child_messages().any(|inner| is_same(inner.name()))
+        || message.child_enums().any(|inner| is_same(inner.name()))
+    {
         rust.push_str("OneOf");
     }
     let path = format!("{}::{rust}", module_of(&lowering.message_name(message)));

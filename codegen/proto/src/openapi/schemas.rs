@@ -105,11 +105,7 @@ impl<'a> Schemas<'a> {
 
     /// Adds the schema of an error, and returns a reference to it.
     pub(super) fn error(&mut self, name: &str, schema: Value) -> Value {
-        let is_type = |name: &str| {
-            self.pool.get_message_by_name(name).is_some()
-                || self.pool.get_enum_by_name(name).is_some()
-        };
-        let is_taken = is_type(name) || is_type(&format!("{}{name}", self.prefix));
+        let is_taken = self.is_type(name) || self.is_type(&format!("{}{name}", self.prefix));
         self.component(if is_taken { format!("{name}-Error") } else { name.to_owned() }, schema)
     }
 
@@ -510,11 +506,12 @@ impl<'a> Schemas<'a> {
     }
 
     fn short_name<'n>(&self, full_name: &'n str) -> &'n str {
-        let is_free = |name: &&str| {
-            self.pool.get_message_by_name(name).is_none()
-                && self.pool.get_enum_by_name(name).is_none()
-        };
-        full_name.strip_prefix(&self.prefix).filter(is_free).unwrap_or(full_name)
+        full_name.strip_prefix(&self.prefix).filter(|name| !self.is_type(name)).unwrap_or(full_name)
+    }
+
+    fn is_type(&self, full_name: &str) -> bool {
+        self.pool.get_message_by_name(full_name).is_some()
+            || self.pool.get_enum_by_name(full_name).is_some()
     }
 
     fn docs(&self, file: &str, path: &[i32]) -> Option<String> {

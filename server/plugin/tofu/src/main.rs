@@ -7,7 +7,6 @@
 mod backups;
 mod change;
 mod ephemeral;
-mod exec;
 mod failure;
 mod folder;
 mod logs;

@@ -2,6 +2,8 @@
 //!
 //! Each handler names all fields of its request, so that a new one fails the build.
 
+use std::process::Stdio;
+
 use counterpart_plugin_sdk::event::{Steps, log};
 use counterpart_plugin_sdk::events::{
     ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender,
@@ -24,19 +26,19 @@ use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, DataClass, Tier};
 use counterpart_plugin_sdk::{
-    Call, Interrupted, Outcome, Profile, Provider, Receiver, State, TEARDOWN_NEEDS_DESTROY, method,
-    output, version,
+    Call, Interrupted, Outcome, Profile, Provider, Receiver, State, TEARDOWN_NEEDS_DESTROY, exec,
+    method, output, version,
 };
 use counterpart_tofu::SecretSettings;
 
 use crate::change::Change;
 use crate::ephemeral::Supplied;
-use crate::failure::{unchanged, unsupported};
+use crate::failure::{machine, unchanged, unsupported};
 use crate::folder::Folder;
 use crate::previews::{self, Previews};
 use crate::protection::{self, ConfiguredModules};
 use crate::stack::{Stack, StackState};
-use crate::{backups, exec, logs, outputs, planning, recovery, reports, settings, teardown};
+use crate::{backups, logs, outputs, planning, recovery, reports, settings, teardown};
 
 pub(crate) const PROFILE: Profile = Profile {
     id: "tofu",
@@ -390,8 +392,12 @@ impl Provider for TofuProvider {
         drop(stack);
         command.args(arguments).env("COUNTERPART_WORKLOAD", workload);
         events.started(PROFILE.started(context.as_ref())).await?;
+        // The command stays in the provider's process group, so the host ends whatever it leaves
+        // behind.
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut child = command.spawn().map_err(machine("start `commands.exec`"))?;
         tokio::select! {
-            done = exec::run(command, messages, &events) => done,
+            done = exec::relay(&mut child, messages, &events) => done,
             () = call.cancelled() => Err(Interrupted::Cancelled.into()),
         }
     }

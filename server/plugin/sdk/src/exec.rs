@@ -1,71 +1,72 @@
-//! Connects the user's command to the input and output of `exec`.
+//! Connects a local process to the input and output of `exec`.
 
 use std::os::unix::process::ExitStatusExt;
-use std::process::Stdio;
 
-use counterpart_plugin_sdk::events::ExecEventSender;
-use counterpart_plugin_sdk::operations::ExecError;
-use counterpart_plugin_sdk::problem::Upstream;
-use counterpart_plugin_sdk::types::exec_input::Input;
-use counterpart_plugin_sdk::types::{ExecDone, ExecInput};
-use counterpart_plugin_sdk::{Interrupted, Outcome, Receiver};
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
-use tokio::process::{ChildStdin, Command};
+use tokio::process::{Child, ChildStdin};
 
-use crate::failure::machine;
+use crate::events::ExecEventSender;
+use crate::operations::ExecError;
+use crate::problem::Upstream;
+use crate::types::exec_input::Input;
+use crate::types::{ExecDone, ExecInput};
+use crate::{Interrupted, Outcome, Receiver};
 
 /// Largest piece of output that is sent as one event.
 const CHUNK: usize = 16 << 10;
 
-/// The command stays in the provider's process group, so the host ends whatever it leaves behind.
-pub(crate) async fn run(
-    mut command: Command,
+/// Passes the host's input and signals to a process, and sends its output as events, until the
+/// process has ended. Only piped streams are connected, and there's no terminal.
+///
+/// This function never kills the process. To stop at a cancellation, select between it and
+/// [`Call::cancelled`](crate::Call::cancelled).
+pub async fn relay(
+    child: &mut Child,
     input: Receiver<ExecInput>,
     events: &ExecEventSender,
 ) -> Result<ExecDone, ExecError> {
-    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().map_err(machine("start `commands.exec`"))?;
     let process = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
     let stderr = child.stderr.take();
     let ended = async {
         tokio::try_join!(
-            send(stdout, Stream::Output, events),
-            send(stderr, Stream::Errors, events)
+            send(stdout, Output::Stdout, events),
+            send(stderr, Output::Stderr, events)
         )?;
+        let status = child.wait().await;
         Ok::<_, ExecError>(
-            child
-                .wait()
-                .await
-                .map_err(|error| Upstream::new(Outcome::Unknown, error.to_string()))?,
+            status.map_err(|error| Upstream::new(Outcome::Unknown, error.to_string()))?,
         )
     };
     let status = tokio::select! {
         status = ended => status?,
+        // The end of the input doesn't end the process.
         Err(interrupted) = forward(input, stdin, process) => return Err(interrupted.into()),
     };
     Ok(ExecDone { exit_code: status.code().unwrap_or(-1), signal: status.signal() })
 }
 
-enum Stream {
-    Output,
-    Errors,
+enum Output {
+    Stdout,
+    Stderr,
 }
 
+/// Sends everything that the process writes to a stream.
 async fn send(
-    pipe: Option<impl AsyncRead + Unpin>,
-    stream: Stream,
+    stream: Option<impl AsyncRead + Unpin>,
+    output: Output,
     events: &ExecEventSender,
 ) -> Result<(), Interrupted> {
-    let Some(mut pipe) = pipe else { return Ok(()) };
+    let Some(mut stream) = stream else { return Ok(()) };
     let mut buffer = vec![0; CHUNK];
-    while let Ok(length @ 1..) = pipe.read(&mut buffer).await {
+    // The stream fails when the process has ended.
+    while let Ok(length @ 1..) = stream.read(&mut buffer).await {
         let piece = buffer[..length].to_vec();
-        match stream {
-            Stream::Output => events.stdout(piece).await?,
-            Stream::Errors => events.stderr(piece).await?,
+        match output {
+            Output::Stdout => events.stdout(piece).await?,
+            Output::Stderr => events.stderr(piece).await?,
         }
     }
     Ok(())
@@ -80,7 +81,7 @@ async fn forward(
         match message.input {
             Some(Input::Stdin(bytes)) => {
                 if let Some(stdin) = &mut stdin {
-                    // A command need not read all of its input.
+                    // A process need not read all of its input.
                     let _ = stdin.write_all(&bytes).await;
                 }
             }
@@ -90,6 +91,7 @@ async fn forward(
                     let _ = kill_process(process, signal);
                 }
             }
+            // There is no terminal, and `start` is only the first message.
             Some(Input::Resize(_) | Input::Start(_)) | None => {}
         }
     }

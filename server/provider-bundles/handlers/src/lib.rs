@@ -28,7 +28,6 @@ mod live_graph;
 mod names;
 mod object_ids;
 mod pending_grants;
-mod persistent_graph;
 mod responses;
 mod sync;
 
@@ -38,8 +37,7 @@ pub use self::authorizer::{Authorizer, Explainer};
 pub use self::bundles::BundleHandlers;
 pub use self::clouds::CloudHandlers;
 pub use self::composition::Composition;
-pub use self::live_graph::LiveGraph;
+pub use self::live_graph::{LiveGraph, LoadError};
 pub use self::object_ids::{UnknownId, with_canonical_id};
 pub use self::pending_grants::pending_grants;
-pub use self::persistent_graph::{LoadError, PersistentGraph};
 pub use self::sync::{AuthzSync, SyncError, SyncOptions};

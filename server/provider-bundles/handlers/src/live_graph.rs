@@ -8,14 +8,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use counterpart_relationships::{
-    CheckError, Checker, Decision, Object, Relationship, Schema, SharedGraph, Subject, WriteError,
-    Writer,
+    CheckError, Checker, Decision, Graph, Object, Relationship, Schema, SharedGraph, Subject,
+    SyntaxError, WriteError, Writer,
 };
-use counterpart_store::{RelationshipChange, RelationshipLog};
+use counterpart_store::{RelationshipChange, RelationshipLog, StoreError};
 use tokio::sync::Mutex;
 
 use crate::authorizer::Explainer;
-use crate::persistent_graph::{LoadError, PersistentGraph, to_texts, unavailable};
 
 /// Changes that are read at once.
 const BATCH: u32 = 1000;
@@ -30,6 +29,23 @@ pub struct LiveGraph<R> {
     following: Arc<Mutex<()>>,
     /// See [`note_outages`](Self::note_outages).
     outages: Arc<AtomicU64>,
+}
+
+/// Why the graph cannot be loaded.
+#[derive(Debug, thiserror::Error)]
+pub enum LoadError {
+    #[error("cannot load relationships")]
+    Store(#[source] StoreError),
+    /// A stored text is not a valid relationship.
+    #[error("`{text}` in the database is not a valid relationship")]
+    Syntax {
+        text: String,
+        #[source]
+        error: SyntaxError,
+    },
+    /// A stored relationship does not fit the authorization schema.
+    #[error("`{relationship}` in the database does not fit the authorization schema: {reason}")]
+    Schema { relationship: Relationship, reason: String },
 }
 
 #[derive(Debug, Clone)]
@@ -49,11 +65,17 @@ impl View {
     ) -> Result<Self, LoadError> {
         // Changes between the two reads are applied a second time, which has no effect.
         let position = log.log_state().await.map_err(LoadError::Store)?.head;
-        Ok(Self {
-            graph: PersistentGraph::load(log.clone(), schema).await?.memory().clone(),
-            position,
-            outages,
-        })
+        let mut graph = Graph::new(schema);
+        for text in log.load().await.map_err(LoadError::Store)? {
+            let relationship: Relationship = match text.parse() {
+                Ok(relationship) => relationship,
+                Err(error) => return Err(LoadError::Syntax { text, error }),
+            };
+            if let Err(invalid) = graph.touch(&relationship) {
+                return Err(LoadError::Schema { relationship, reason: invalid.to_string() });
+            }
+        }
+        Ok(Self { graph: SharedGraph::new(graph), position, outages })
     }
 
     async fn apply(&self, change: &RelationshipChange) {
@@ -180,4 +202,13 @@ impl<R: RelationshipLog> Writer for LiveGraph<R> {
             .await
             .map_err(|error| unavailable(&error))
     }
+}
+
+fn to_texts(relationships: &[Relationship]) -> Vec<String> {
+    relationships.iter().map(Relationship::to_string).collect()
+}
+
+/// The relationships were validated before, so an error of the database may be temporary.
+fn unavailable(error: &StoreError) -> WriteError {
+    WriteError::Unavailable(error.to_string())
 }

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use counterpart::server::{CursorKeys, Options, Service};
-use counterpart_provider_bundles::{AuthzSync, Composition, PersistentGraph, SyncOptions};
+use counterpart_provider_bundles::{AuthzSync, Composition, LiveGraph, SyncOptions};
 use counterpart_relationships::{Relationship, Schema, Writer};
 use counterpart_store::{AuditLog, AuditRow, Clock, Database};
 use counterpart_test_http::{HttpMessage, serve};
@@ -32,7 +32,7 @@ const TAGS: [&str; 2] = ["provider-bundles", "clouds"];
 #[derive(Debug)]
 pub struct World {
     pub store: Faulty<Database>,
-    pub checker: Arc<Recording<PersistentGraph<Database>>>,
+    pub checker: Arc<Recording<LiveGraph<Database>>>,
     pub people: People,
     pub service: Service,
     /// Contains the secret for tokens, and the database if it is a file.
@@ -60,8 +60,7 @@ impl World {
     ///
     /// If the database cannot be used.
     pub async fn on(database: Database, folder: TempDir) -> Self {
-        let kept =
-            PersistentGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
+        let kept = LiveGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
         let store = Faulty::new(database);
         let checker = Arc::new(Recording::new(kept));
         let people = People::in_folder(folder.path());
@@ -94,7 +93,7 @@ impl World {
 
     /// The relationship graph.
     #[must_use]
-    pub fn kept(&self) -> &PersistentGraph<Database> {
+    pub fn kept(&self) -> &LiveGraph<Database> {
         self.checker.inner()
     }
 
@@ -116,7 +115,7 @@ impl World {
 
     /// The consumer of the outbox, which writes relationships for new and deleted objects.
     #[must_use]
-    pub fn consumer(&self, options: SyncOptions) -> AuthzSync<Database, PersistentGraph<Database>> {
+    pub fn consumer(&self, options: SyncOptions) -> AuthzSync<Database, LiveGraph<Database>> {
         AuthzSync::new(self.database().clone(), self.kept().clone(), options)
     }
 
@@ -193,7 +192,7 @@ impl World {
 
 fn compose(
     store: &Faulty<Database>,
-    checker: &Arc<Recording<PersistentGraph<Database>>>,
+    checker: &Arc<Recording<LiveGraph<Database>>>,
     people: &People,
     keys: &str,
 ) -> Service {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use counterpart_provider_bundles::{AuthzSync, PersistentGraph, SyncError, SyncOptions};
+use counterpart_provider_bundles::{AuthzSync, LiveGraph, SyncError, SyncOptions};
 use counterpart_relationships::{Object, Relationship, WriteError, Writer};
 use counterpart_store::{EventState, Outbox, Relationships, Sqlite};
 use counterpart_test_support::wait::{PATIENCE, eventually};
@@ -41,7 +41,7 @@ fn fast_options() -> SyncOptions {
 
 /// A graph that rejects relationships of Clouds.
 #[derive(Debug, Clone)]
-struct GraphWithoutClouds(PersistentGraph<Sqlite>);
+struct GraphWithoutClouds(LiveGraph<Sqlite>);
 
 impl Writer for GraphWithoutClouds {
     async fn touch(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
@@ -106,7 +106,7 @@ async fn invalid_relationships_are_neither_written_nor_loaded() {
     assert!(matches!(world.graph().touch(vec![wrong]).await, Err(WriteError::Invalid(_))));
     assert_eq!(world.sqlite().load().await.unwrap().len(), 2);
     world.sqlite().touch(vec!["cloud:shop#owner@user:ada".to_owned()]).await.unwrap();
-    let error = PersistentGraph::load(world.sqlite().clone(), Arc::new(schema()))
+    let error = LiveGraph::load(world.sqlite().clone(), Arc::new(schema()))
         .await
         .expect_err("an unknown relation");
     assert!(error.to_string().contains("cloud:shop#owner@user:ada"), "{error}");

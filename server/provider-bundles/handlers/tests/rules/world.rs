@@ -7,7 +7,7 @@ use axum::body::Body;
 use counterpart::server::{
     Caller, CursorKeys, Failure, Options, SecurityRequirement, Service, Unauthenticated,
 };
-use counterpart_provider_bundles::{AuthzSync, Composition, PersistentGraph, SyncOptions};
+use counterpart_provider_bundles::{AuthzSync, Composition, LiveGraph, SyncOptions};
 use counterpart_relationships::{Relationship, Schema, Writer};
 use counterpart_store::{AuditLog, AuditRow, Sqlite};
 use http::{HeaderMap, Request};
@@ -70,7 +70,7 @@ impl Response {
 /// access.
 pub(crate) struct World {
     pub(crate) store: Faulty<Sqlite>,
-    pub(crate) checker: Arc<Recording<PersistentGraph<Sqlite>>>,
+    pub(crate) checker: Arc<Recording<LiveGraph<Sqlite>>>,
     pub(crate) service: Service,
     pub(crate) directory: TempDir,
 }
@@ -87,8 +87,7 @@ impl World {
     /// Opens the database that another instance has left.
     pub(crate) async fn in_directory(directory: TempDir) -> Self {
         let sqlite = Sqlite::open(directory.path().join("world.db")).await.expect("a database");
-        let graph =
-            PersistentGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
+        let graph = LiveGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
         let store = Faulty::new(sqlite);
         let checker = Arc::new(Recording::new(graph));
         let composition = Composition {
@@ -101,7 +100,7 @@ impl World {
         Self { store, checker, service: composition.into_service(), directory }
     }
 
-    pub(crate) fn graph(&self) -> &PersistentGraph<Sqlite> {
+    pub(crate) fn graph(&self) -> &LiveGraph<Sqlite> {
         self.checker.inner()
     }
 
@@ -114,10 +113,7 @@ impl World {
         self.graph().touch(vec![relationship]).await.expect("it is written");
     }
 
-    pub(crate) fn consumer(
-        &self,
-        options: SyncOptions,
-    ) -> AuthzSync<Sqlite, PersistentGraph<Sqlite>> {
+    pub(crate) fn consumer(&self, options: SyncOptions) -> AuthzSync<Sqlite, LiveGraph<Sqlite>> {
         AuthzSync::new(self.sqlite().clone(), self.graph().clone(), options)
     }
 

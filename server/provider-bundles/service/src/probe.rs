@@ -4,7 +4,7 @@ use crate::checker::AnyChecker;
 use crate::metrics::ServiceMetrics;
 use crate::server_lock::LockStatus;
 use counterpart_process::Probe;
-use counterpart_store::{Database, Outbox, Store};
+use counterpart_store::{Database, Outbox};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -35,10 +35,10 @@ impl EngineProbe {
             .map_err(|_| "the database does not respond")?;
         read.map_err(|error| not_ready("the database cannot be read", &error))?;
         // Even reads need the write lock, for their audit row.
-        let begun = timeout(TIMEOUT, sqlite.begin())
+        let begun = timeout(TIMEOUT, sqlite.probe_write())
             .await
             .map_err(|_| "the database is locked by a long write")?;
-        begun.map(drop).map_err(|error| not_ready("the database cannot be written", &error))
+        begun.map_err(|error| not_ready("the database cannot be written", &error))
     }
 }
 

@@ -2,7 +2,7 @@
 //! `cargo run --release -p counterpart-store --example measure`.
 
 use counterpart_store::{
-    AuditLog, AuditRow, Change, Decision, Declaration, NewBundle, Options, Sqlite, Store,
+    AuditLog, AuditRow, Change, Database, Decision, Declaration, NewBundle, Options, Sqlite, Store,
     StoreError,
 };
 use provider_bundles::types::{CloudProvider, ProviderBundleId};
@@ -32,7 +32,7 @@ fn bundle(number: u64, declaration: &Declaration) -> Outcome<NewBundle> {
     })
 }
 
-async fn fill(store: &Sqlite, from: u64, to: u64) -> Outcome<Vec<ProviderBundleId>> {
+async fn fill(store: &Database, from: u64, to: u64) -> Outcome<Vec<ProviderBundleId>> {
     let declaration = declaration()?;
     let mut ids = Vec::new();
     let mut change = store.begin().await?;
@@ -81,7 +81,7 @@ fn cpu() -> Duration {
     Duration::from_millis(ticks * 10)
 }
 
-async fn reads(store: &Sqlite, ids: &[ProviderBundleId], title: &str) -> Outcome<()> {
+async fn reads(store: &Database, ids: &[ProviderBundleId], title: &str) -> Outcome<()> {
     let at = |number: usize| ids[number * 7919 % ids.len()];
     let get = |number| {
         let store = store.clone();
@@ -98,7 +98,7 @@ async fn reads(store: &Sqlite, ids: &[ProviderBundleId], title: &str) -> Outcome
     mean(&format!("{title}: list of 50"), 1_000, 1, list).await
 }
 
-async fn writes(store: &Sqlite, from: u64) -> Outcome<()> {
+async fn writes(store: &Database, from: u64) -> Outcome<()> {
     let declaration = declaration()?;
     mean("insert, 16 at once", 800, 16, |number| {
         let new = bundle(from + number as u64, &declaration).ok();
@@ -144,7 +144,8 @@ fn row() -> AuditRow {
 #[tokio::main]
 async fn main() -> Outcome<()> {
     let directory = tempfile::tempdir()?;
-    let store = Sqlite::open(Options::new(directory.path().join("store.db"))).await?;
+    let store =
+        Database::from(Sqlite::open(Options::new(directory.path().join("store.db"))).await?);
     let few = fill(&store, 0, 100).await?;
     reads(&store, &few, "100 bundles").await?;
     let begun = Instant::now();

@@ -1,9 +1,9 @@
 //! The database of the provider-bundle service.
 //!
 //! A SQLite file or a PostgreSQL database holds bundles, Clouds, relationships, the audit log and
-//! the outbox. [`Sqlite`] and [`Postgres`] implement a trait for each part: [`Store`],
-//! [`Relationships`] with [`RelationshipLog`], [`AuditLog`] and [`Outbox`]. A [`Database`] is
-//! either of them, with a span for each operation. [`copy`] moves the data of a file to a server.
+//! the outbox. A [`Database`] is either of them, and implements a trait for each part: [`Store`],
+//! [`Relationships`] with [`RelationshipLog`], [`AuditLog`] and [`Outbox`]. [`Sqlite`] and
+//! [`Postgres`] have what only one engine offers. [`copy`] moves the data of a file to a server.
 //!
 //! What the database guarantees:
 //!
@@ -16,12 +16,12 @@
 //!   share PostgreSQL.
 //!
 //! ```
-//! use counterpart_store::{OpenError, Sqlite, Store};
+//! use counterpart_store::{Database, OpenError, Sqlite, Store};
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 //! # let directory = tempfile::tempdir()?;
 //! # let path = directory.path().join("catalogue.db");
-//! let store = Sqlite::open(&path).await?;
+//! let store = Database::from(Sqlite::open(&path).await?);
 //! assert!(store.bundles(None, 50).await?.rows.is_empty());
 //!
 //! // The file is locked for other writers, but not for readers.
@@ -58,9 +58,7 @@ pub use self::error::StoreError;
 pub use self::location::Location;
 pub use self::outbox::{Event, EventState, Lag, Outbox};
 pub use self::partial_file::PartialFile;
-pub use self::postgres::{
-    NotReady, Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole,
-};
+pub use self::postgres::{NotReady, Postgres, PostgresOptions, ServerLock, ServerRole};
 pub use self::queries::Clock;
 pub use self::records::{
     Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, Content, Declaration, NewBundle, NewCloud,
@@ -70,7 +68,7 @@ pub use self::relationships::{
     AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog,
     Relationships,
 };
-pub use self::sqlite::{Options, Sqlite, SqliteChange};
+pub use self::sqlite::{Options, Sqlite};
 pub use self::store::{Change, DeleteOutcome, InsertOutcome, Store, UpdateOutcome};
 pub use counterpart_database::OpenError;
 pub use counterpart_database::postgres::Address;

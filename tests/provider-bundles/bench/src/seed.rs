@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use counterpart_store::{Change, Declaration, NewBundle, Relationships, Sqlite, Store};
+use counterpart_store::{Change, Database, Declaration, NewBundle, Relationships, Sqlite, Store};
 use provider_bundles::types::{CloudProvider, ProviderBundleId};
 use uuid::Uuid;
 
@@ -11,7 +11,7 @@ use crate::Outcome;
 /// Fills a new database and returns the IDs of its bundles. All belong to the platform that Ada
 /// administers, and each has one of a hundred owners.
 pub(crate) async fn fill(path: &Path, bundles: u64) -> Outcome<Vec<Uuid>> {
-    let store = Sqlite::open(path).await.map_err(|error| error.to_string())?;
+    let store = Database::from(Sqlite::open(path).await.map_err(|error| error.to_string())?);
     let declaration = declaration()?;
     let mut ids = Vec::new();
     let mut relationships = vec!["platform:plexsphere#admin@user:ada".to_owned()];

@@ -8,7 +8,9 @@ use counterpart_provider_bundles_tests::service::engine::{
     SERVER_VARIABLE, create_database, start_server, url,
 };
 use counterpart_provider_bundles_tests::service::{World, bundle, check_problem};
-use counterpart_store::{AuditLog, Outbox, Postgres, PostgresOptions, Relationships, Verdict};
+use counterpart_store::{
+    AuditLog, Database, Outbox, Postgres, PostgresOptions, Relationships, Verdict,
+};
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually;
 use serde_json::{Value, json};
@@ -77,6 +79,7 @@ async fn a_late_delivery_leaves_no_grants_of_a_deleted_bundle() {
     let options = create_database(&url(&server)).await;
     let world = world_on(options.clone()).await;
     let paused = Postgres::open(options.lease(Duration::from_millis(50))).await.expect("a replica");
+    let paused = Database::from(paused);
     let id = world.create("/v1/provider-bundles", bundle("aws")).await.json()["id"]
         .as_str()
         .expect("an id")

@@ -54,7 +54,7 @@ async fn slugs_are_unique() {
     let second = world.post(BUNDLES, bundle("hetzner")).await;
     assert_eq!(second.problem(), (409, "provider_bundle_slug_conflict"));
     assert_eq!(world.log().await.len(), rows, "what did not happen is not written down");
-    assert_eq!(world.sqlite().lag().await.unwrap().pending, 0);
+    assert_eq!(world.database().lag().await.unwrap().pending, 0);
 }
 
 #[tokio::test]
@@ -142,11 +142,11 @@ async fn concurrent_changes_make_a_patch_stale() {
         "the same patch on a fresh read succeeds"
     );
 
-    let sqlite = world.sqlite().clone();
+    let database = world.database().clone();
     let id = id.parse::<counterpart::Uuid>().unwrap().try_into().unwrap();
     world.store.before_change(async move {
         use counterpart_store::{Change, Store};
-        let mut change = sqlite.begin().await.unwrap();
+        let mut change = database.begin().await.unwrap();
         change.delete_bundle(id).await.unwrap();
         change.commit().await.unwrap();
     });
@@ -177,7 +177,7 @@ async fn a_cloud_added_during_the_deletion_prevents_it() {
     use counterpart_store::{NewCloud, Source};
     let world = World::new().await;
     let (path, id) = world.bundle("hetzner").await;
-    world.sqlite().attach_in_next_delete(NewCloud {
+    world.database().attach_in_next_delete(NewCloud {
         id: counterpart::Uuid::now_v7().try_into().unwrap(),
         display_name: "Racing".parse().unwrap(),
         slug: "racing".parse().unwrap(),
@@ -204,5 +204,5 @@ async fn the_largest_bundle_is_accepted() {
     });
     let response = world.post(BUNDLES, largest.clone()).await;
     assert_eq!(response.status, 201, "{} bytes: {response:?}", largest.to_string().len());
-    assert_eq!(world.sqlite().lag().await.unwrap().pending, 1);
+    assert_eq!(world.database().lag().await.unwrap().pending, 1);
 }

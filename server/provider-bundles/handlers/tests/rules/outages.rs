@@ -78,9 +78,9 @@ async fn a_failing_store_is_reported_as_500_and_changes_nothing() {
     }
     world.store.set(None);
     assert_eq!(world.log().await.len(), rows);
-    assert_eq!(world.sqlite().lag().await.unwrap().pending, 0);
+    assert_eq!(world.database().lag().await.unwrap().pending, 0);
     assert_eq!(world.get("ada", &path).await.text("display_name"), "Hetzner, shared");
-    assert_eq!(world.sqlite().bundles(None, 10).await.unwrap().rows.len(), 1);
+    assert_eq!(world.database().bundles(None, 10).await.unwrap().rows.len(), 1);
 }
 
 #[tokio::test]

@@ -42,7 +42,7 @@ async fn each_accepted_patch_publishes_one_version() {
     assert_eq!(read.json["latest_version"], json!(accepted + 1));
     let history = world.get("ada", &format!("{path}/versions?limit=200")).await;
     assert_eq!(history.items("version").len(), accepted + 1, "no update is lost");
-    let events = world.sqlite().lag().await.unwrap();
+    let events = world.database().lag().await.unwrap();
     assert_eq!(events.pending, u64::try_from(accepted).unwrap(), "one event each");
 }
 

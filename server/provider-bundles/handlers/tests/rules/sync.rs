@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use counterpart_provider_bundles::{AuthzSync, LiveGraph, SyncError, SyncOptions};
 use counterpart_relationships::{Object, Relationship, WriteError, Writer};
-use counterpart_store::{EventState, Outbox, Relationships, Sqlite};
+use counterpart_store::{Database, EventState, Outbox, Relationships};
 use counterpart_test_support::wait::{PATIENCE, eventually};
 use serde_json::json;
 use tokio::sync::watch;
@@ -41,7 +41,7 @@ fn fast_options() -> SyncOptions {
 
 /// A graph that rejects relationships of Clouds.
 #[derive(Debug, Clone)]
-struct GraphWithoutClouds(LiveGraph<Sqlite>);
+struct GraphWithoutClouds(LiveGraph<Database>);
 
 impl Writer for GraphWithoutClouds {
     async fn touch(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
@@ -60,8 +60,8 @@ impl Writer for GraphWithoutClouds {
     }
 }
 
-fn rejecting_sync(world: &World, error: WriteError) -> AuthzSync<Sqlite, RejectingGraph> {
-    AuthzSync::new(world.sqlite().clone(), RejectingGraph(error), fast_options())
+fn rejecting_sync(world: &World, error: WriteError) -> AuthzSync<Database, RejectingGraph> {
+    AuthzSync::new(world.database().clone(), RejectingGraph(error), fast_options())
 }
 
 #[tokio::test]
@@ -76,14 +76,14 @@ async fn creators_get_access_and_deletions_remove_it() {
         format!("provider_bundle:{id}#bundle_admin@user:ada"),
         format!("provider_bundle:{id}#parent@platform:plexsphere"),
     ];
-    assert_eq!(world.sqlite().load().await.unwrap(), expected);
+    assert_eq!(world.database().load().await.unwrap(), expected);
     assert_eq!(world.patch(&path, json!({ "display_name": "Named" })).await.status, 200);
     assert_eq!(
         (world.delete(&path).await.status, world.delete(&cloud_path).await.status),
         (204, 204)
     );
     world.drain().await;
-    assert_eq!(world.sqlite().load().await.unwrap(), expected[1..3], "in the database");
+    assert_eq!(world.database().load().await.unwrap(), expected[1..3], "in the database");
     assert_eq!(world.get("ada", &path).await.status, 403, "in memory");
 }
 
@@ -104,9 +104,9 @@ async fn invalid_relationships_are_neither_written_nor_loaded() {
     let world = World::new().await;
     let wrong: Relationship = "cloud:shop#owner@user:ada".parse().unwrap();
     assert!(matches!(world.graph().touch(vec![wrong]).await, Err(WriteError::Invalid(_))));
-    assert_eq!(world.sqlite().load().await.unwrap().len(), 2);
-    world.sqlite().touch(vec!["cloud:shop#owner@user:ada".to_owned()]).await.unwrap();
-    let error = LiveGraph::load(world.sqlite().clone(), Arc::new(schema()))
+    assert_eq!(world.database().load().await.unwrap().len(), 2);
+    world.database().touch(vec!["cloud:shop#owner@user:ada".to_owned()]).await.unwrap();
+    let error = LiveGraph::load(world.database().clone(), Arc::new(schema()))
         .await
         .expect_err("an unknown relation");
     assert!(error.to_string().contains("cloud:shop#owner@user:ada"), "{error}");
@@ -122,14 +122,14 @@ async fn events_can_be_delivered_repeatedly() {
     for _ in 0..3 {
         assert!(matches!(consumer.process_due().await, Err(SyncError::Store(_))));
     }
-    let graph = world.sqlite().load().await.unwrap();
+    let graph = world.database().load().await.unwrap();
     assert_eq!((graph.len(), world.get("ada", &path).await.status), (4, 200), "it was written");
     world.store.set(None);
     assert_eq!(
         (consumer.process_due().await.unwrap(), consumer.process_due().await.unwrap()),
         (1, 0)
     );
-    assert_eq!(world.sqlite().load().await.unwrap(), graph);
+    assert_eq!(world.database().load().await.unwrap(), graph);
 }
 
 #[tokio::test]
@@ -140,7 +140,7 @@ async fn a_rejected_event_dies_and_can_be_retried() {
     world.post("/v1/clouds", without_bundle("shop")).await;
     let consumer = rejecting_sync(&world, WriteError::Invalid("rejected by the test".to_owned()));
     while consumer.process_due().await.unwrap() > 0 {}
-    let dead = world.sqlite().events(Some(EventState::Dead), 10).await.unwrap();
+    let dead = world.database().events(Some(EventState::Dead), 10).await.unwrap();
     assert_eq!(
         dead.iter().map(|event| (&*event.name, event.attempts)).collect::<Vec<_>>(),
         [("ProviderBundleCreated", 3), ("CloudCreated", 3)]
@@ -148,7 +148,7 @@ async fn a_rejected_event_dies_and_can_be_retried() {
     assert_eq!(dead[0].last_error.as_deref(), Some("rejected by the test"));
     world.drain().await;
     assert_eq!(world.get("ada", &path).await.status, 403, "a dead event stays so");
-    world.sqlite().redrive(None).await.unwrap();
+    world.database().redrive(None).await.unwrap();
     world.drain().await;
     assert_eq!(world.get("ada", &path).await.status, 200);
 }
@@ -160,18 +160,18 @@ async fn a_rejected_event_does_not_affect_others() {
     world.post("/v1/clouds", without_bundle("shop")).await;
     world.post("/v1/provider-bundles", bundle("gcp")).await;
     let consumer = AuthzSync::new(
-        world.sqlite().clone(),
+        world.database().clone(),
         GraphWithoutClouds(world.graph().clone()),
         fast_options(),
     );
     assert_eq!(consumer.process_due().await.unwrap(), 3);
-    let left = world.sqlite().events(None, 10).await.unwrap();
+    let left = world.database().events(None, 10).await.unwrap();
     assert_eq!(
         left.iter().map(|event| (&*event.name, event.attempts)).collect::<Vec<_>>(),
         [("CloudCreated", 1)],
         "the bundles' events are delivered"
     );
-    assert_eq!(world.sqlite().load().await.unwrap().len(), 2 + 2 * 2);
+    assert_eq!(world.database().load().await.unwrap().len(), 2 + 2 * 2);
 }
 
 #[tokio::test]
@@ -183,7 +183,7 @@ async fn outages_do_not_count_as_failed_attempts() {
     for _ in 0..20 {
         assert!(matches!(consumer.process_due().await, Err(SyncError::Graph(_))));
     }
-    let events = world.sqlite().events(None, 10).await.unwrap();
+    let events = world.database().events(None, 10).await.unwrap();
     assert_eq!(
         events.iter().map(|event| (event.attempts, event.state)).collect::<Vec<_>>(),
         [(0, EventState::Pending)]
@@ -203,7 +203,7 @@ async fn clean_up_deletes_only_relationships_of_deleted_objects() {
     assert_eq!(world.get("ada", &path).await.status, 403);
     assert!(
         world
-            .sqlite()
+            .database()
             .load()
             .await
             .unwrap()

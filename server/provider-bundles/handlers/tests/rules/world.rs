@@ -9,7 +9,7 @@ use counterpart::server::{
 };
 use counterpart_provider_bundles::{AuthzSync, Composition, LiveGraph, SyncOptions};
 use counterpart_relationships::{Relationship, Schema, Writer};
-use counterpart_store::{AuditLog, AuditRow, Sqlite};
+use counterpart_store::{AuditLog, AuditRow, Database, Sqlite};
 use http::{HeaderMap, Request};
 use http_body_util::BodyExt;
 use provider_bundles::server::{Authenticator, Credentials};
@@ -69,8 +69,8 @@ impl Response {
 /// The service with its parts. `ada` administers the platform, `oscar` audits it, and `eve` has no
 /// access.
 pub(crate) struct World {
-    pub(crate) store: Faulty<Sqlite>,
-    pub(crate) checker: Arc<Recording<LiveGraph<Sqlite>>>,
+    pub(crate) store: Faulty<Database>,
+    pub(crate) checker: Arc<Recording<LiveGraph<Database>>>,
     pub(crate) service: Service,
     pub(crate) directory: TempDir,
 }
@@ -87,8 +87,9 @@ impl World {
     /// Opens the database that another instance has left.
     pub(crate) async fn in_directory(directory: TempDir) -> Self {
         let sqlite = Sqlite::open(directory.path().join("world.db")).await.expect("a database");
-        let graph = LiveGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
-        let store = Faulty::new(sqlite);
+        let database = Database::from(sqlite);
+        let graph = LiveGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
+        let store = Faulty::new(database);
         let checker = Arc::new(Recording::new(graph));
         let composition = Composition {
             store: store.clone(),
@@ -100,11 +101,11 @@ impl World {
         Self { store, checker, service: composition.into_service(), directory }
     }
 
-    pub(crate) fn graph(&self) -> &LiveGraph<Sqlite> {
+    pub(crate) fn graph(&self) -> &LiveGraph<Database> {
         self.checker.inner()
     }
 
-    pub(crate) fn sqlite(&self) -> &Sqlite {
+    pub(crate) fn database(&self) -> &Database {
         self.store.inner()
     }
 
@@ -113,8 +114,11 @@ impl World {
         self.graph().touch(vec![relationship]).await.expect("it is written");
     }
 
-    pub(crate) fn consumer(&self, options: SyncOptions) -> AuthzSync<Sqlite, LiveGraph<Sqlite>> {
-        AuthzSync::new(self.sqlite().clone(), self.graph().clone(), options)
+    pub(crate) fn consumer(
+        &self,
+        options: SyncOptions,
+    ) -> AuthzSync<Database, LiveGraph<Database>> {
+        AuthzSync::new(self.database().clone(), self.graph().clone(), options)
     }
 
     /// Runs the consumer of the outbox until nothing is due.
@@ -181,7 +185,7 @@ impl World {
     }
 
     pub(crate) async fn log(&self) -> Vec<AuditRow> {
-        self.sqlite().rows(0, 1000).await.expect("the log")
+        self.database().rows(0, 1000).await.expect("the log")
     }
 }
 

@@ -3,7 +3,11 @@
 use super::Database;
 use crate::audit::{Actor, AuditHead};
 use crate::error::StoreError;
+use crate::postgres::{self, Purpose};
+use crate::queries::access::{self, AuditRows};
+use crate::queries::anchors;
 use crate::relationships::{AccessChange, AccessReport};
+use crate::sqlite;
 use std::time::Duration;
 
 /// Lets a server get the write lock of a file between two deletions.
@@ -17,19 +21,26 @@ impl Database {
         change: AccessChange<'_>,
         actor: &Actor,
     ) -> Result<AccessReport, StoreError> {
-        match self {
-            Self::Sqlite(sqlite) => sqlite.change_access(change, actor).await,
-            Self::Postgres(postgres) => postgres.change_access(change, actor).await,
+        let mut session = self.write(Purpose::Background).await?;
+        let report = access::apply(&mut session, change).await?;
+        for AuditRows { template, objects } in access::audit_rows(change, &report, actor) {
+            match self {
+                Self::Sqlite(_) => {
+                    sqlite::audit::append_for_each(&mut session, template, &objects).await?;
+                }
+                Self::Postgres(_) => {
+                    postgres::audit::append_for_each(&mut session, &template, &objects).await?;
+                }
+            }
         }
+        session.commit().await?;
+        Ok(report)
     }
 
     /// The last archived row of the audit log, from which the chain continues; [`AuditHead::EMPTY`]
     /// without one.
     pub async fn audit_anchor(&self) -> Result<AuditHead, StoreError> {
-        match self {
-            Self::Sqlite(sqlite) => sqlite.audit_anchor().await,
-            Self::Postgres(postgres) => postgres.audit_anchor().await,
-        }
+        anchors::newest(&mut self.read(Purpose::Background).await?).await
     }
 
     /// Records that the rows after `start` and up to `end` are durable elsewhere. Fails unless
@@ -40,20 +51,18 @@ impl Database {
         end: &AuditHead,
         actor: &Actor,
     ) -> Result<(), StoreError> {
-        match self {
-            Self::Sqlite(sqlite) => sqlite.record_archive(start, end, actor).await,
-            Self::Postgres(postgres) => postgres.record_archive(start, end, actor).await,
-        }
+        let mut session = self.write(Purpose::Background).await?;
+        anchors::record(&mut session, start, end, actor).await?;
+        session.commit().await
     }
 
     /// Deletes the audit rows up to the anchor, in short transactions. The log verifies after each
     /// of them.
     pub async fn delete_archived_rows(&self) -> Result<(), StoreError> {
         loop {
-            let deleted = match self {
-                Self::Sqlite(sqlite) => sqlite.delete_some_archived_rows().await?,
-                Self::Postgres(postgres) => postgres.delete_some_archived_rows().await?,
-            };
+            let mut session = self.write_singly().await?;
+            let deleted = anchors::delete_some_rows(&mut session).await?;
+            session.commit().await?;
             if deleted == 0 {
                 return Ok(());
             }

@@ -2,12 +2,14 @@
 
 mod administration;
 mod operations;
+mod session;
 
-use crate::audit::AuditLog;
+use self::session::AnySession;
 use crate::error::StoreError;
 use crate::location::Location;
-use crate::postgres::{Postgres, PostgresChange, ServerLock, ServerRole};
-use crate::sqlite::{Sqlite, SqliteChange};
+use crate::postgres::{Postgres, Purpose, ServerLock, ServerRole};
+use crate::queries::{audit, relationships};
+use crate::sqlite::Sqlite;
 use counterpart_database::OpenError;
 
 /// An open database on either engine. Clones share it.
@@ -20,10 +22,12 @@ pub enum Database {
     Postgres(Postgres),
 }
 
-/// A write transaction of a [`Database`].
-pub enum DatabaseChange {
-    Sqlite(Box<SqliteChange>),
-    Postgres(Box<PostgresChange>),
+/// A write transaction of a [`Database`]. On SQLite, only one exists at a time. On PostgreSQL, it
+/// waits only for those that change the same record or use the same slug.
+pub struct DatabaseChange {
+    session: AnySession<'static>,
+    /// Also keeps a file locked until the transaction ends.
+    database: Database,
 }
 
 impl Database {
@@ -73,27 +77,18 @@ impl Database {
 
     /// Checks that the database can be read.
     pub async fn probe(&self) -> Result<(), StoreError> {
-        match self {
-            Self::Sqlite(sqlite) => sqlite.head().await.map(drop),
-            Self::Postgres(postgres) => postgres.probe().await,
-        }
+        audit::head(&mut self.read(Purpose::Background).await?).await.map(drop)
     }
 
     /// Those of the relationships that are not stored, in the same order.
     pub async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
-        match self {
-            Self::Sqlite(sqlite) => sqlite.absent(relationships).await,
-            Self::Postgres(postgres) => postgres.absent(relationships).await,
-        }
+        relationships::absent(&mut self.read(Purpose::Background).await?, relationships).await
     }
 
     /// A random name that the database got with its tables. Its backups and its copy on PostgreSQL
     /// have the same one.
     pub async fn installation(&self) -> Result<String, StoreError> {
-        match self {
-            Self::Sqlite(sqlite) => sqlite.installation().await,
-            Self::Postgres(postgres) => postgres.installation().await,
-        }
+        relationships::installation(&mut self.read(Purpose::Background).await?).await
     }
 
     /// Moves new audit rows into the hash chain, and never returns. A server runs it in a task.
@@ -138,12 +133,17 @@ impl Database {
     }
 
     /// Inserts a Cloud during the next deletion of a bundle, between counting references and
-    /// deleting.
+    /// deleting. Locks keep real races from producing this order.
     #[cfg(feature = "failpoints")]
     pub fn attach_in_next_delete(&self, cloud: crate::NewCloud) {
+        self.failpoint().set(cloud);
+    }
+
+    #[cfg(feature = "failpoints")]
+    fn failpoint(&self) -> &crate::failpoint::Failpoint {
         match self {
-            Self::Sqlite(sqlite) => sqlite.attach_in_next_delete(cloud),
-            Self::Postgres(postgres) => postgres.attach_in_next_delete(cloud),
+            Self::Sqlite(sqlite) => sqlite.failpoint(),
+            Self::Postgres(postgres) => &postgres.failpoint,
         }
     }
 }

@@ -1,9 +1,12 @@
-//! Passes each operation to the engine, in a span.
+//! The operations of the store's traits, each in a span.
 
 use super::{Database, DatabaseChange};
 use crate::audit::{AuditHead, AuditLog, AuditRow, Verdict};
 use crate::error::StoreError;
 use crate::outbox::{Event, EventState, Lag, Outbox};
+use crate::postgres;
+use crate::postgres::Purpose::{Background, Request};
+use crate::queries::{Session, announcements, audit, bundles, clouds, relationships};
 use crate::records::{
     Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, NewBundle, NewCloud, Page, Version,
 };
@@ -16,24 +19,35 @@ use provider_bundles::types::{CloudId, ProviderBundleId, Slug, VersionNumber};
 use std::time::Duration;
 use tracing::{Instrument, Span};
 
-/// The names of the engines in OpenTelemetry.
-const SQLITE: &str = "sqlite";
-const POSTGRES: &str = "postgresql";
+impl Database {
+    fn span(&self, operation: &'static str) -> Span {
+        // The engines' names in OpenTelemetry.
+        let system = match self {
+            Self::Sqlite(_) => "sqlite",
+            Self::Postgres(_) => "postgresql",
+        };
+        tracing::debug_span!(
+            "database",
+            otel.kind = "client",
+            db.system.name = system,
+            db.operation.name = operation
+        )
+    }
 
-fn span(system: &'static str, operation: &'static str) -> Span {
-    tracing::debug_span!(
-        "database",
-        otel.kind = "client",
-        db.system.name = system,
-        db.operation.name = operation
-    )
+    fn now(&self) -> i64 {
+        match self {
+            Self::Sqlite(sqlite) => sqlite.clock().micros(),
+            Self::Postgres(postgres) => postgres.clock().micros(),
+        }
+    }
 }
 
+/// Passes an operation that differs between the engines to the engine, in a span.
 macro_rules! traced {
-    ($either:expr, $operation:literal, $method:ident($($argument:expr),*)) => {
-        match $either {
-            Self::Sqlite(engine) => engine.$method($($argument),*).instrument(span(SQLITE, $operation)).await,
-            Self::Postgres(engine) => engine.$method($($argument),*).instrument(span(POSTGRES, $operation)).await,
+    ($database:expr, $operation:literal, $method:ident($($argument:expr),*)) => {
+        match $database {
+            Self::Sqlite(engine) => engine.$method($($argument),*).instrument($database.span($operation)).await,
+            Self::Postgres(engine) => engine.$method($($argument),*).instrument($database.span($operation)).await,
         }
     };
 }
@@ -42,11 +56,14 @@ impl Store for Database {
     type Change = DatabaseChange;
 
     async fn bundle(&self, id: ProviderBundleId) -> Result<Option<Bundle>, StoreError> {
-        traced!(self, "get_bundle", bundle(id))
+        let query = async { bundles::get(&mut self.read(Request).await?, id).await };
+        query.instrument(self.span("get_bundle")).await
     }
 
     async fn bundles(&self, after: Option<Slug>, limit: u32) -> Result<Page<Bundle>, StoreError> {
-        traced!(self, "list_bundles", bundles(after, limit))
+        let query =
+            async { bundles::list(&mut self.read(Request).await?, after.as_ref(), limit).await };
+        query.instrument(self.span("list_bundles")).await
     }
 
     async fn versions(
@@ -55,7 +72,10 @@ impl Store for Database {
         before: Option<VersionNumber>,
         limit: u32,
     ) -> Result<Page<Version>, StoreError> {
-        traced!(self, "list_versions", versions(bundle, before, limit))
+        let query = async {
+            bundles::versions(&mut self.read(Request).await?, bundle, before, limit).await
+        };
+        query.instrument(self.span("list_versions")).await
     }
 
     async fn bundle_clouds(
@@ -64,26 +84,25 @@ impl Store for Database {
         after: Option<CloudId>,
         limit: u32,
     ) -> Result<Page<BundleCloud>, StoreError> {
-        traced!(self, "list_bundle_clouds", bundle_clouds(bundle, after, limit))
+        let query =
+            async { clouds::of_bundle(&mut self.read(Request).await?, bundle, after, limit).await };
+        query.instrument(self.span("list_bundle_clouds")).await
     }
 
     async fn cloud(&self, id: CloudId) -> Result<Option<Cloud>, StoreError> {
-        traced!(self, "get_cloud", cloud(id))
+        let query = async { clouds::get(&mut self.read(Request).await?, id).await };
+        query.instrument(self.span("get_cloud")).await
     }
 
     async fn clouds(&self, after: Option<Slug>, limit: u32) -> Result<Page<Cloud>, StoreError> {
-        traced!(self, "list_clouds", clouds(after, limit))
+        let query =
+            async { clouds::list(&mut self.read(Request).await?, after.as_ref(), limit).await };
+        query.instrument(self.span("list_clouds")).await
     }
 
     async fn begin(&self) -> Result<DatabaseChange, StoreError> {
-        Ok(match self {
-            Self::Sqlite(engine) => DatabaseChange::Sqlite(
-                engine.begin().instrument(span(SQLITE, "begin")).await?.into(),
-            ),
-            Self::Postgres(engine) => DatabaseChange::Postgres(
-                engine.begin().instrument(span(POSTGRES, "begin")).await?.into(),
-            ),
-        })
+        let session = self.write(Request).instrument(self.span("begin")).await?;
+        Ok(DatabaseChange { session, database: self.clone() })
     }
 }
 
@@ -92,7 +111,9 @@ impl Change for DatabaseChange {
         &mut self,
         bundle: NewBundle,
     ) -> Result<InsertOutcome<Bundle>, StoreError> {
-        traced!(self, "insert_bundle", insert_bundle(bundle))
+        bundles::insert(&mut self.session, bundle, self.database.now())
+            .instrument(self.database.span("insert_bundle"))
+            .await
     }
 
     async fn update_bundle(
@@ -101,15 +122,39 @@ impl Change for DatabaseChange {
         revision: i64,
         patch: BundlePatch,
     ) -> Result<UpdateOutcome<Bundle>, StoreError> {
-        traced!(self, "update_bundle", update_bundle(id, revision, patch))
+        bundles::update(&mut self.session, id, revision, patch, self.database.now())
+            .instrument(self.database.span("update_bundle"))
+            .await
     }
 
     async fn delete_bundle(&mut self, id: ProviderBundleId) -> Result<DeleteOutcome, StoreError> {
-        traced!(self, "delete_bundle", delete_bundle(id))
+        // Waits for Clouds that are being added, so the next statement counts them.
+        const LOCK: &str = "SELECT FROM bundles WHERE id = $1 FOR UPDATE";
+        let Self { session, database } = self;
+        let query = async {
+            if matches!(database, Database::Postgres(_))
+                && session.row(LOCK, &[id.into_inner().into()]).await?.is_none()
+            {
+                return Ok(DeleteOutcome::Missing);
+            }
+            match bundles::references(session, id).await? {
+                0 => {}
+                references => return Ok(DeleteOutcome::Referenced(Some(references))),
+            }
+            let now = database.now();
+            #[cfg(feature = "failpoints")]
+            if let Some(cloud) = database.failpoint().take() {
+                clouds::insert(session, cloud, now).await?;
+            }
+            bundles::delete(session, id, now).await
+        };
+        query.instrument(database.span("delete_bundle")).await
     }
 
     async fn insert_cloud(&mut self, cloud: NewCloud) -> Result<InsertOutcome<Cloud>, StoreError> {
-        traced!(self, "insert_cloud", insert_cloud(cloud))
+        clouds::insert(&mut self.session, cloud, self.database.now())
+            .instrument(self.database.span("insert_cloud"))
+            .await
     }
 
     async fn update_cloud(
@@ -118,15 +163,19 @@ impl Change for DatabaseChange {
         revision: i64,
         patch: CloudPatch,
     ) -> Result<UpdateOutcome<Cloud>, StoreError> {
-        traced!(self, "update_cloud", update_cloud(id, revision, patch))
+        clouds::update(&mut self.session, id, revision, patch, self.database.now())
+            .instrument(self.database.span("update_cloud"))
+            .await
     }
 
     async fn delete_cloud(&mut self, id: CloudId) -> Result<DeleteOutcome, StoreError> {
-        traced!(self, "delete_cloud", delete_cloud(id))
+        clouds::delete(&mut self.session, id, self.database.now())
+            .instrument(self.database.span("delete_cloud"))
+            .await
     }
 
     async fn commit(self) -> Result<(), StoreError> {
-        traced!(self, "commit", commit())
+        self.session.commit().instrument(self.database.span("commit")).await
     }
 }
 
@@ -138,7 +187,16 @@ impl Transaction for DatabaseChange {
         audit: Option<AuditEntry>,
         event: Option<EventEntry>,
     ) -> Result<(), StoreError> {
-        traced!(self, "record_change", append(audit, event))
+        let Self { session, database } = self;
+        let span = database.span("record_change");
+        match database {
+            Database::Sqlite(sqlite) => {
+                sqlite.record_change(session, audit, event).instrument(span).await
+            }
+            Database::Postgres(_) => {
+                postgres::audit::record_change(session, audit, event).instrument(span).await
+            }
+        }
     }
 }
 
@@ -148,15 +206,18 @@ impl AuditLog for Database {
     }
 
     async fn rows(&self, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
-        traced!(self, "list_audit_rows", rows(after, limit))
+        let query = async { audit::rows(&mut self.read_sealed().await?, after, limit).await };
+        query.instrument(self.span("list_audit_rows")).await
     }
 
     async fn head(&self) -> Result<AuditHead, StoreError> {
-        traced!(self, "get_audit_head", head())
+        let query = async { audit::head(&mut self.read_sealed().await?).await };
+        query.instrument(self.span("get_audit_head")).await
     }
 
     async fn verify(&self) -> Result<Verdict, StoreError> {
-        traced!(self, "verify_audit_log", verify())
+        let query = async { audit::verify(&mut self.read_sealed().await?).await };
+        query.instrument(self.span("verify_audit_log")).await
     }
 }
 
@@ -197,53 +258,91 @@ impl Outbox for Database {
 
 impl Relationships for Database {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
-        traced!(self, "load_relationships", load())
+        let query = async { relationships::load(&mut self.read(Background).await?).await };
+        query.instrument(self.span("load_relationships")).await
     }
 
     async fn touch(&self, relationships: Vec<String>) -> Result<(), StoreError> {
-        traced!(self, "touch_relationships", touch(relationships))
+        let query = async {
+            let mut session = self.write(Background).await?;
+            relationships::touch(&mut session, &relationships).await?;
+            session.commit().await
+        };
+        query.instrument(self.span("touch_relationships")).await
     }
 
     async fn delete(&self, relationships: Vec<String>) -> Result<(), StoreError> {
-        traced!(self, "delete_relationships", delete(relationships))
+        let query = async {
+            let mut session = self.write(Background).await?;
+            relationships::delete(&mut session, &relationships).await?;
+            session.commit().await
+        };
+        query.instrument(self.span("delete_relationships")).await
     }
 
     async fn delete_object(&self, object: &str, id: &str) -> Result<(), StoreError> {
-        traced!(self, "delete_object_relationships", delete_object(object, id))
+        let query = async {
+            let mut session = self.write(Background).await?;
+            relationships::delete_object(&mut session, &format!("{object}:{id}")).await?;
+            session.commit().await
+        };
+        query.instrument(self.span("delete_object_relationships")).await
     }
 
     async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
-        traced!(self, "list_revived_objects", revived())
+        let query = async { relationships::revived(&mut self.read(Background).await?).await };
+        query.instrument(self.span("list_revived_objects")).await
     }
 }
 
 impl RelationshipLog for Database {
     async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
-        traced!(self, "revoke_relationships", revoke(relationships))
+        let query = async {
+            let mut session = self.write(Background).await?;
+            relationships::revoke(&mut session, &relationships).await?;
+            session.commit().await
+        };
+        query.instrument(self.span("revoke_relationships")).await
     }
 
     async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
-        traced!(self, "grant_relationships", grant(relationships))
+        let query = async {
+            let mut session = self.write(Background).await?;
+            let restored = relationships::grant(&mut session, &relationships).await?;
+            session.commit().await?;
+            Ok(restored)
+        };
+        query.instrument(self.span("grant_relationships")).await
     }
 
     async fn revoked(&self) -> Result<Vec<String>, StoreError> {
-        traced!(self, "list_revoked_relationships", revoked())
+        let query = async { relationships::revoked(&mut self.read(Background).await?).await };
+        query.instrument(self.span("list_revoked_relationships")).await
     }
 
     async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
-        traced!(self, "list_relationship_changes", changes(after, limit))
+        let query =
+            async { relationships::changes(&mut self.read(Request).await?, after, limit).await };
+        query.instrument(self.span("list_relationship_changes")).await
     }
 
     async fn log_state(&self) -> Result<LogState, StoreError> {
-        traced!(self, "get_relationship_head", log_state())
+        let query = async { relationships::log_state(&mut self.read(Request).await?).await };
+        query.instrument(self.span("get_relationship_head")).await
     }
 
     async fn announce(&self, marker: &str) -> Result<(), StoreError> {
-        traced!(self, "announce_relationship_copy", announce(marker))
+        let query = async {
+            let mut session = self.write_singly().await?;
+            announcements::insert(&mut session, marker).await?;
+            session.commit().await
+        };
+        query.instrument(self.span("announce_relationship_copy")).await
     }
 
     async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
-        traced!(self, "find_announcement", is_announced(marker))
+        let query = async { announcements::contains(&mut self.read(Request).await?, marker).await };
+        query.instrument(self.span("find_announcement")).await
     }
 
     async fn record_copy(
@@ -251,6 +350,13 @@ impl RelationshipLog for Database {
         expected_marker: &str,
         progress: &CopyProgress,
     ) -> Result<bool, StoreError> {
-        traced!(self, "record_relationship_copy", record_copy(expected_marker, progress))
+        let query = async {
+            let mut session = self.write_singly().await?;
+            let is_recorded =
+                relationships::record_copy(&mut session, expected_marker, progress).await?;
+            session.commit().await?;
+            Ok(is_recorded)
+        };
+        query.instrument(self.span("record_relationship_copy")).await
     }
 }

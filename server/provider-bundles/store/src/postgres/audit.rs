@@ -5,11 +5,12 @@
 //! archive lock the head.
 
 use super::{PooledSession, Postgres, Purpose};
-use crate::audit::{Actor, AuditHead, AuditLog, AuditRow, Verdict};
+use crate::audit::AuditRow;
 use crate::error::StoreError;
 use crate::queries::chain::{fields_text, seal};
 use crate::queries::columns::corrupt;
-use crate::queries::{Arg, Columns, Session, anchors, audit};
+use crate::queries::{Arg, Columns, Session, audit};
+use counterpart::server::{AuditEntry, EventEntry};
 use std::time::Duration;
 
 /// Maximum number of rows that one transaction seals.
@@ -32,27 +33,11 @@ macro_rules! insert_unsealed {
     };
 }
 
-pub(super) use insert_unsealed;
-
-impl AuditLog for Postgres {
-    async fn append(&self, row: AuditRow) -> Result<(), StoreError> {
+impl Postgres {
+    pub(crate) async fn append(&self, row: AuditRow) -> Result<(), StoreError> {
         append(&mut self.session(Purpose::Request).await?, &row).await
     }
 
-    async fn rows(&self, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
-        audit::rows(&mut self.sealed_session().await?, after, limit).await
-    }
-
-    async fn head(&self) -> Result<AuditHead, StoreError> {
-        audit::head(&mut self.sealed_session().await?).await
-    }
-
-    async fn verify(&self) -> Result<Verdict, StoreError> {
-        audit::verify(&mut self.sealed_session().await?).await
-    }
-}
-
-impl Postgres {
     /// Seals new rows five times per second, and never returns. Until a row is sealed, its removal
     /// would not be detected.
     pub async fn keep_sealing(self) {
@@ -75,28 +60,9 @@ impl Postgres {
         Ok(row.ok_or_else(|| corrupt("count of rows"))?.integer(0)?.unsigned_abs())
     }
 
-    pub(crate) async fn audit_anchor(&self) -> Result<AuditHead, StoreError> {
-        anchors::newest(&mut self.session(Purpose::Background).await?).await
-    }
-
-    pub(crate) async fn record_archive(
-        &self,
-        start: &AuditHead,
-        end: &AuditHead,
-        actor: &Actor,
-    ) -> Result<(), StoreError> {
-        let mut session = self.transaction(Purpose::Background).await?;
-        anchors::record(&mut session, start, end, actor).await?;
-        session.commit().await
-    }
-
-    pub(crate) async fn delete_some_archived_rows(&self) -> Result<u64, StoreError> {
-        anchors::delete_some_rows(&mut self.session(Purpose::Background).await?).await
-    }
-
     /// Seals all rows that are committed at the time of the call. A user who may only read sees the
     /// sealed part.
-    async fn sealed_session(&self) -> Result<PooledSession, StoreError> {
+    pub(crate) async fn sealed_session(&self) -> Result<PooledSession, StoreError> {
         const NEWEST: &str = "SELECT id, (has_table_privilege('audit', 'INSERT') AND NOT \
                               current_setting('transaction_read_only')::boolean)::integer::bigint \
                               FROM audit_unsealed ORDER BY id DESC LIMIT 1";
@@ -116,14 +82,49 @@ impl Postgres {
     }
 }
 
-pub(super) async fn append(session: &mut PooledSession, row: &AuditRow) -> Result<(), StoreError> {
+/// Writes a change's audit row and event in its transaction, with one statement.
+pub(crate) async fn record_change(
+    session: &mut impl Session,
+    entry: Option<AuditEntry>,
+    event: Option<EventEntry>,
+) -> Result<(), StoreError> {
+    const EVENT: &str =
+        "INSERT INTO outbox (name, aggregate, body, request_id) VALUES ($1, $2, $3, $4)";
+    const BOTH: &str = concat!(
+        "WITH event AS (INSERT INTO outbox (name, aggregate, body, request_id) VALUES ($11, \
+         $12, $13, $14)) ",
+        insert_unsealed!()
+    );
+    match (entry.map(AuditRow::from), event) {
+        (Some(row), Some(event)) => {
+            let fields = fields_text(&row.fields);
+            let args = [audit::content(&row, &fields).as_slice(), &event_columns(&event)].concat();
+            session.execute(BOTH, &args).await?;
+        }
+        (Some(row), None) => append(session, &row).await?,
+        (None, Some(event)) => drop(session.execute(EVENT, &event_columns(&event)).await?),
+        (None, None) => {}
+    }
+    Ok(())
+}
+
+fn event_columns(event: &EventEntry) -> [Arg<'_>; 4] {
+    [
+        event.name.into(),
+        (&event.aggregate).into(),
+        event.event.as_raw().into(),
+        (&event.request_id).into(),
+    ]
+}
+
+async fn append(session: &mut impl Session, row: &AuditRow) -> Result<(), StoreError> {
     session.execute(insert_unsealed!(), &audit::content(row, &fields_text(&row.fields))).await?;
     Ok(())
 }
 
 /// Appends the row once for each object.
-pub(super) async fn append_for_each(
-    session: &mut PooledSession,
+pub(crate) async fn append_for_each(
+    session: &mut impl Session,
     row: &AuditRow,
     objects: &[String],
 ) -> Result<(), StoreError> {

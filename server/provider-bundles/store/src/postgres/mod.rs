@@ -1,20 +1,16 @@
 //! Everything that is specific to PostgreSQL, which any number of processes use at the same time.
 
-mod audit;
-mod change;
+pub(crate) mod audit;
 mod classify;
 mod connection;
 mod health;
 mod options;
 mod outbox;
 mod pool;
-mod relationships;
 mod server_lock;
 mod session;
-mod store;
 mod warnings;
 
-pub use self::change::PostgresChange;
 pub use self::health::NotReady;
 pub use self::options::PostgresOptions;
 pub(crate) use self::pool::Purpose;
@@ -24,7 +20,7 @@ pub(crate) use self::session::PooledSession;
 use self::pool::Pool;
 use crate::error::StoreError;
 use crate::queries::columns::corrupt;
-use crate::queries::{Columns, Session};
+use crate::queries::{Clock, Columns, Session};
 use counterpart_database::OpenError;
 use counterpart_database::postgres::{Address, Schema, explain};
 use sqlx::Connection;
@@ -52,7 +48,7 @@ pub struct Postgres {
     /// Identifies this process in the leases of the outbox.
     consumer: Uuid,
     #[cfg(feature = "failpoints")]
-    failpoint: Arc<crate::failpoint::Failpoint>,
+    pub(crate) failpoint: Arc<crate::failpoint::Failpoint>,
 }
 
 /// What to do about missing migrations.
@@ -103,11 +99,6 @@ impl Postgres {
         self.pool.background_round_trips.load(Ordering::Relaxed)
     }
 
-    /// Checks that the tables can be read.
-    pub async fn probe(&self) -> Result<(), StoreError> {
-        crate::queries::audit::head(&mut self.session(Purpose::Background).await?).await.map(drop)
-    }
-
     /// Waits for running operations, and closes all connections.
     pub async fn close(&self) {
         self.pool.close().await;
@@ -146,7 +137,11 @@ impl Postgres {
         })
     }
 
-    async fn session(&self, purpose: Purpose) -> Result<PooledSession, StoreError> {
+    pub(crate) fn clock(&self) -> &Clock {
+        &self.pool.options.clock
+    }
+
+    pub(crate) async fn session(&self, purpose: Purpose) -> Result<PooledSession, StoreError> {
         PooledSession::take(&self.pool, purpose).await
     }
 

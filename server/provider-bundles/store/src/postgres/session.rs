@@ -260,7 +260,7 @@ impl Command<'_> {
 impl Session for PooledSession {
     type Row = PgRow;
 
-    fn dialect(sql: &Dialects) -> &'static str {
+    fn dialect(&self, sql: &Dialects) -> &'static str {
         sql.postgres
     }
 

@@ -12,14 +12,14 @@ use crate::error::StoreError;
 const RELATION: &str = "audit.archive";
 
 /// [`AuditHead::EMPTY`] if nothing is archived.
-pub(crate) async fn newest<S: Session>(session: &mut S) -> Result<AuditHead, StoreError> {
+pub(crate) async fn newest(session: &mut impl Session) -> Result<AuditHead, StoreError> {
     // Readers do not migrate. On SQLite, a view stands in for the table.
     const HAS_TABLE: Dialects = Dialects {
         sqlite: "SELECT 1",
         postgres: "SELECT 1 WHERE to_regclass('audit_anchors') IS NOT NULL",
     };
     const SQL: &str = "SELECT sequence, hash FROM audit_anchors ORDER BY sequence DESC LIMIT 1";
-    if session.row(S::dialect(&HAS_TABLE), &[]).await?.is_none() {
+    if session.row(session.dialect(&HAS_TABLE), &[]).await?.is_none() {
         return Ok(AuditHead::EMPTY);
     }
     let Some(row) = session.row(SQL, &[]).await? else { return Ok(AuditHead::EMPTY) };

@@ -8,7 +8,7 @@ use crate::error::StoreError;
 const KEPT_SECONDS: i64 = 30 * 24 * 60 * 60;
 
 /// Also deletes up to two old markers, so a backlog shrinks without a long statement.
-pub(crate) async fn insert<S: Session>(session: &mut S, marker: &str) -> Result<(), StoreError> {
+pub(crate) async fn insert(session: &mut impl Session, marker: &str) -> Result<(), StoreError> {
     const DELETE: Dialects = Dialects {
         sqlite: "DELETE FROM announcements WHERE marker IN (SELECT marker FROM announcements \
                  WHERE at < unixepoch() - $1 ORDER BY at LIMIT 2)",
@@ -21,21 +21,18 @@ pub(crate) async fn insert<S: Session>(session: &mut S, marker: &str) -> Result<
         postgres: "INSERT INTO announcements (marker, at) VALUES ($1, extract(epoch FROM \
                    now())::bigint)",
     };
-    session.execute(S::dialect(&DELETE), &[KEPT_SECONDS.into()]).await?;
-    session.execute(S::dialect(&INSERT), &[marker.into()]).await?;
+    session.execute(session.dialect(&DELETE), &[KEPT_SECONDS.into()]).await?;
+    session.execute(session.dialect(&INSERT), &[marker.into()]).await?;
     Ok(())
 }
 
-pub(crate) async fn contains<S: Session>(
-    session: &mut S,
-    marker: &str,
-) -> Result<bool, StoreError> {
+pub(crate) async fn contains(session: &mut impl Session, marker: &str) -> Result<bool, StoreError> {
     // `relationships compare` does not migrate. On SQLite, a view stands in for the table.
     const HAS_TABLE: Dialects = Dialects {
         sqlite: "SELECT 1",
         postgres: "SELECT 1 WHERE to_regclass('announcements') IS NOT NULL",
     };
-    if session.row(S::dialect(&HAS_TABLE), &[]).await?.is_none() {
+    if session.row(session.dialect(&HAS_TABLE), &[]).await?.is_none() {
         return Ok(false);
     }
     Ok(session

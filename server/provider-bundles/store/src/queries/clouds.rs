@@ -108,8 +108,8 @@ macro_rules! select_version {
 
 /// Reads bundle and version in one statement. The bundle cannot be deleted until the transaction
 /// ends.
-async fn resolve<S: Session>(
-    session: &mut S,
+async fn resolve(
+    session: &mut impl Session,
     source: Source,
     wanted: CloudProvider,
 ) -> Result<Resolved, StoreError> {
@@ -122,7 +122,7 @@ async fn resolve<S: Session>(
         Source::Bundle(bundle, version) => (bundle, version),
     };
     let args = [bundle.into_inner().into(), version.map(VersionNumber::into_inner).into()];
-    let Some(row) = session.row(S::dialect(&SQL), &args).await? else {
+    let Some(row) = session.row(session.dialect(&SQL), &args).await? else {
         return Ok(Resolved::NoBundle);
     };
     if provider(&row, 0)? != wanted {

@@ -109,8 +109,8 @@ pub(crate) async fn withdraw(
 }
 
 /// Stores the lines of a relationships file, and returns those that only the previous one had.
-pub(crate) async fn replace_file<S: Session>(
-    session: &mut S,
+pub(crate) async fn replace_file(
+    session: &mut impl Session,
     lines: &[String],
 ) -> Result<Vec<String>, StoreError> {
     const ADD: Dialects = with_given!(
@@ -128,7 +128,7 @@ pub(crate) async fn replace_file<S: Session>(
 
     for (statement, changed) in [(&ADD, &added), (&REMOVE, &removed)] {
         for batch in changed.chunks(BATCH as usize) {
-            session.execute(S::dialect(statement), &[Arg::Texts(batch)]).await?;
+            session.execute(session.dialect(statement), &[Arg::Texts(batch)]).await?;
         }
     }
     Ok(removed.into_iter().map(str::to_owned).collect())
@@ -190,8 +190,8 @@ pub(crate) async fn revoked(session: &mut impl Session) -> Result<Vec<String>, S
     texts(&session.rows(SQL, &[]).await?)
 }
 
-pub(crate) async fn absent<S: Session>(
-    session: &mut S,
+pub(crate) async fn absent(
+    session: &mut impl Session,
     relationships: &[String],
 ) -> Result<Vec<String>, StoreError> {
     const SQL: Dialects = with_given!(
@@ -201,14 +201,14 @@ pub(crate) async fn absent<S: Session>(
     let given: Vec<_> = relationships.iter().map(String::as_str).collect();
     let mut absent = Vec::new();
     for batch in given.chunks(BATCH as usize) {
-        absent.extend(texts(&session.rows(S::dialect(&SQL), &[Arg::Texts(batch)]).await?)?);
+        absent.extend(texts(&session.rows(session.dialect(&SQL), &[Arg::Texts(batch)]).await?)?);
     }
     Ok(absent)
 }
 
 /// Those of the relationships that are in one of the states, sorted and without repetitions.
-pub(crate) async fn in_states<S: Session>(
-    session: &mut S,
+pub(crate) async fn in_states(
+    session: &mut impl Session,
     relationships: &[String],
     states: &[State],
 ) -> Result<Vec<String>, StoreError> {
@@ -221,7 +221,7 @@ pub(crate) async fn in_states<S: Session>(
         Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
     let mut found = Vec::new();
     for batch in distinct.chunks(BATCH as usize) {
-        for row in session.rows(S::dialect(&SQL), &[Arg::Texts(batch)]).await? {
+        for row in session.rows(session.dialect(&SQL), &[Arg::Texts(batch)]).await? {
             let stored = row.text(1)?;
             if states.iter().any(|state| state.text() == stored) {
                 found.push(row.text(0)?.to_owned());
@@ -232,8 +232,8 @@ pub(crate) async fn in_states<S: Session>(
 }
 
 /// Reads the whole table: an index for this rare query would slow down every write.
-pub(crate) async fn of_subject<S: Session>(
-    session: &mut S,
+pub(crate) async fn of_subject(
+    session: &mut impl Session,
     subject: &str,
 ) -> Result<Vec<String>, StoreError> {
     const SQL: Dialects = Dialects {
@@ -243,7 +243,7 @@ pub(crate) async fn of_subject<S: Session>(
     };
     // No id contains `@` or `#`.
     let delimited = format!("@{subject}#");
-    texts(&session.rows(S::dialect(&SQL), &[(&delimited).into()]).await?)
+    texts(&session.rows(session.dialect(&SQL), &[(&delimited).into()]).await?)
 }
 
 pub(crate) async fn installation(session: &mut impl Session) -> Result<String, StoreError> {
@@ -290,8 +290,8 @@ pub(crate) async fn record_copy(
 
 /// Runs a statement that logs changes of the relationships `$1` with sequence numbers after `$2`,
 /// and applies them.
-async fn write<S: Session>(
-    session: &mut S,
+async fn write(
+    session: &mut impl Session,
     log: &Dialects,
     relationships: &[String],
     urgency: Urgency,
@@ -301,7 +301,7 @@ async fn write<S: Session>(
         Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
     let mut head = lock_head(session).await?;
     for batch in distinct.chunks(BATCH as usize) {
-        if session.execute(S::dialect(log), &[Arg::Texts(batch), head.into()]).await? > 0 {
+        if session.execute(session.dialect(log), &[Arg::Texts(batch), head.into()]).await? > 0 {
             apply_changes(session, head).await?;
             head = advance_head(session, urgency).await?;
         }
@@ -309,15 +309,15 @@ async fn write<S: Session>(
     Ok(())
 }
 
-pub(crate) async fn lock_head<S: Session>(session: &mut S) -> Result<i64, StoreError> {
+pub(crate) async fn lock_head(session: &mut impl Session) -> Result<i64, StoreError> {
     const SQL: Dialects = Dialects {
         sqlite: "SELECT head FROM relationship_head WHERE id = 1",
         postgres: "SELECT head FROM relationship_head WHERE id = 1 FOR UPDATE",
     };
-    session.row(S::dialect(&SQL), &[]).await?.ok_or_else(no_head)?.integer(0)
+    session.row(session.dialect(&SQL), &[]).await?.ok_or_else(no_head)?.integer(0)
 }
 
-async fn apply_changes<S: Session>(session: &mut S, after: i64) -> Result<(), StoreError> {
+async fn apply_changes(session: &mut impl Session, after: i64) -> Result<(), StoreError> {
     // The object is the text before `#`.
     const ADD: Dialects = Dialects {
         sqlite: "INSERT INTO relationships (relationship, object) SELECT relationship, \
@@ -334,8 +334,8 @@ async fn apply_changes<S: Session>(session: &mut S, after: i64) -> Result<(), St
         postgres: "DELETE FROM relationships WHERE relationship = ANY (ARRAY (SELECT relationship \
                    FROM relationship_changes WHERE sequence > $1 AND state <> 'present'))",
     };
-    session.execute(S::dialect(&ADD), &[after.into()]).await?;
-    session.execute(S::dialect(&REMOVE), &[after.into()]).await?;
+    session.execute(session.dialect(&ADD), &[after.into()]).await?;
+    session.execute(session.dialect(&REMOVE), &[after.into()]).await?;
     Ok(())
 }
 

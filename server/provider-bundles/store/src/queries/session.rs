@@ -18,7 +18,7 @@ pub(crate) trait Session: Send {
     type Row: Columns;
 
     /// The spelling for this engine.
-    fn dialect(sql: &Dialects) -> &'static str;
+    fn dialect(&self, sql: &Dialects) -> &'static str;
 
     /// Runs a statement and returns its rows.
     fn rows(

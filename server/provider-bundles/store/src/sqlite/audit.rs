@@ -1,61 +1,41 @@
 //! The audit log on SQLite.
 
 use super::Sqlite;
-use crate::audit::{Actor, AuditHead, AuditLog, AuditRow, Verdict};
+use crate::audit::AuditRow;
 use crate::error::StoreError;
 use crate::queries::relationships::BATCH;
-use crate::queries::{Arg, Session, anchors, audit};
-use sqlx::SqliteConnection;
+use crate::queries::{Arg, Session, audit, outbox};
+use counterpart::server::{AuditEntry, EventEntry};
 
-impl AuditLog for Sqlite {
-    async fn append(&self, row: AuditRow) -> Result<(), StoreError> {
+impl Sqlite {
+    pub(crate) async fn append(&self, row: AuditRow) -> Result<(), StoreError> {
         match &self.0.writer {
             Some(writer) => writer.group.append(row).await,
             None => Err(super::read_only()),
         }
     }
 
-    async fn rows(&self, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
-        audit::rows(&mut self.0.readers.get().await?, after, limit).await
-    }
-
-    async fn head(&self) -> Result<AuditHead, StoreError> {
-        audit::head(&mut self.0.readers.get().await?).await
-    }
-
-    async fn verify(&self) -> Result<Verdict, StoreError> {
-        audit::verify(&mut self.0.readers.get().await?).await
-    }
-}
-
-impl Sqlite {
-    pub(crate) async fn audit_anchor(&self) -> Result<AuditHead, StoreError> {
-        anchors::newest(&mut self.0.readers.get().await?).await
-    }
-
-    pub(crate) async fn record_archive(
+    /// Writes a change's audit row and event in its transaction.
+    pub(crate) async fn record_change(
         &self,
-        start: &AuditHead,
-        end: &AuditHead,
-        actor: &Actor,
+        session: &mut impl Session,
+        entry: Option<AuditEntry>,
+        event: Option<EventEntry>,
     ) -> Result<(), StoreError> {
-        let mut change = self.change().await?;
-        anchors::record(change.session()?, start, end, actor).await?;
-        change.commit_change().await
-    }
-
-    pub(crate) async fn delete_some_archived_rows(&self) -> Result<u64, StoreError> {
-        let mut change = self.change().await?;
-        let deleted = anchors::delete_some_rows(change.session()?).await?;
-        change.commit_change().await?;
-        Ok(deleted)
+        if let Some(entry) = entry {
+            audit::append(session, &mut [entry.into()]).await?;
+        }
+        if let Some(event) = event {
+            outbox::append(session, &event, self.0.clock.micros()).await?;
+        }
+        Ok(())
     }
 }
 
 /// Appends the row once for each object. A statement for each would keep requests waiting during a
 /// large import.
-pub(super) async fn append_for_each(
-    session: &mut SqliteConnection,
+pub(crate) async fn append_for_each(
+    session: &mut impl Session,
     mut row: AuditRow,
     objects: &[String],
 ) -> Result<(), StoreError> {

@@ -22,7 +22,7 @@ impl Sqlite {
         let Some(name) = path.to_str() else {
             return Err(refused(&"the name is not valid Unicode"));
         };
-        let mut reader = self.0.readers.get().await?;
+        let mut reader = self.reader().await?;
         let copy = sqlx::query("VACUUM INTO $1").bind(name.to_owned()).persistent(false);
         copy.execute(reader.connection()?).await.map_err(|error| classify::store_error(&error))?;
         partial.publish().map_err(|error| refused(&error))

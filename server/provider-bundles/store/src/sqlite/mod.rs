@@ -1,9 +1,8 @@
 //! Everything that is specific to SQLite: one connection that writes, several that read, and a lock
 //! that keeps other servers away.
 
-mod audit;
+pub(crate) mod audit;
 mod backup;
-mod change;
 pub(crate) mod classify;
 mod connect;
 mod open;
@@ -12,15 +11,14 @@ mod outbox;
 #[cfg(test)]
 mod plans;
 mod readers;
-mod relationships;
 mod schema;
 mod session;
-mod store;
 mod writer;
 
-pub use self::change::SqliteChange;
 pub(crate) use self::open::FrozenFile;
 pub use self::options::Options;
+pub(crate) use self::readers::Reader;
+pub(crate) use self::writer::WriteTransaction;
 
 use self::readers::Readers;
 use self::writer::Writer;
@@ -51,13 +49,13 @@ struct WriteHalf {
 }
 
 impl Sqlite {
-    async fn change(&self) -> Result<SqliteChange, StoreError> {
-        let writer = self.0.writer.as_ref().ok_or_else(read_only)?;
-        Ok(SqliteChange { transaction: writer.connection.begin().await?, inner: self.0.clone() })
-    }
-
     pub fn path(&self) -> &Path {
         &self.0.path
+    }
+
+    /// Checks that the write lock can be taken.
+    pub async fn probe_write(&self) -> Result<(), StoreError> {
+        self.transaction().await.map(drop)
     }
 
     /// Waits for running reads and changes, and closes the file. The write-ahead log is merged, so
@@ -67,6 +65,24 @@ impl Sqlite {
         if let Some(writer) = &self.0.writer {
             writer.connection.close().await;
         }
+    }
+
+    pub(crate) async fn reader(&self) -> Result<Reader<'_>, StoreError> {
+        self.0.readers.get().await
+    }
+
+    /// Only one exists at a time.
+    pub(crate) async fn transaction(&self) -> Result<WriteTransaction, StoreError> {
+        self.0.writer.as_ref().ok_or_else(read_only)?.connection.begin().await
+    }
+
+    pub(crate) fn clock(&self) -> &Clock {
+        &self.0.clock
+    }
+
+    #[cfg(feature = "failpoints")]
+    pub(crate) fn failpoint(&self) -> &crate::failpoint::Failpoint {
+        &self.0.failpoint
     }
 }
 

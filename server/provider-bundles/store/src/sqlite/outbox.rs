@@ -9,13 +9,13 @@ use std::time::Duration;
 
 impl Outbox for Sqlite {
     async fn claim(&self, limit: u32) -> Result<Vec<Event>, StoreError> {
-        outbox::claim(&mut self.0.readers.get().await?, limit, self.0.clock.micros()).await
+        outbox::claim(&mut self.reader().await?, limit, self.0.clock.micros()).await
     }
 
     async fn delivered(&self, ids: &[i64]) -> Result<(), StoreError> {
-        let mut change = self.change().await?;
-        outbox::delivered(change.session()?, ids).await?;
-        change.commit_change().await
+        let mut transaction = self.transaction().await?;
+        outbox::delivered(transaction.session()?, ids).await?;
+        transaction.commit().await
     }
 
     async fn refused(
@@ -25,9 +25,9 @@ impl Outbox for Sqlite {
         retry_after: Option<Duration>,
     ) -> Result<(), StoreError> {
         let next = retry_after.map(|delay| self.0.clock.now() + delay);
-        let mut change = self.change().await?;
-        outbox::refused(change.session()?, id, reason, next).await?;
-        change.commit_change().await
+        let mut transaction = self.transaction().await?;
+        outbox::refused(transaction.session()?, id, reason, next).await?;
+        transaction.commit().await
     }
 
     async fn events(
@@ -35,17 +35,17 @@ impl Outbox for Sqlite {
         state: Option<EventState>,
         limit: u32,
     ) -> Result<Vec<Event>, StoreError> {
-        outbox::events(&mut self.0.readers.get().await?, state, limit).await
+        outbox::events(&mut self.reader().await?, state, limit).await
     }
 
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {
-        let mut change = self.change().await?;
-        let driven = outbox::redrive(change.session()?, id, self.0.clock.micros()).await?;
-        change.commit_change().await?;
+        let mut transaction = self.transaction().await?;
+        let driven = outbox::redrive(transaction.session()?, id, self.0.clock.micros()).await?;
+        transaction.commit().await?;
         Ok(driven)
     }
 
     async fn lag(&self) -> Result<Lag, StoreError> {
-        outbox::lag(&mut self.0.readers.get().await?, self.0.clock.micros()).await
+        outbox::lag(&mut self.reader().await?, self.0.clock.micros()).await
     }
 }

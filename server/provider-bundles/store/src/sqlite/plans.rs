@@ -6,7 +6,6 @@ use crate::error::StoreError;
 use crate::queries::{
     Arg, Dialects, Session, StatementError, audit, bundles, clouds, outbox, relationships,
 };
-use crate::store::Store;
 use provider_bundles::types::{CloudId, ProviderBundleId};
 use sqlx::sqlite::SqliteRow;
 use sqlx::{AssertSqlSafe, Row, SqliteConnection};
@@ -21,7 +20,7 @@ struct Planned<'a> {
 impl Session for Planned<'_> {
     type Row = SqliteRow;
 
-    fn dialect(sql: &Dialects) -> &'static str {
+    fn dialect(&self, sql: &Dialects) -> &'static str {
         sql.sqlite
     }
 
@@ -51,8 +50,8 @@ async fn queries_use_indexes() -> Result<(), StoreError> {
     let store = Sqlite::open(directory.path().join("store.db")).await.expect("open");
     let bundle = ProviderBundleId::new(Uuid::now_v7()).expect("a UUIDv7");
     let cloud = CloudId::new(Uuid::now_v7()).expect("a UUIDv7");
-    let mut change = store.begin().await?;
-    let mut planned = Planned { connection: change.session()?, steps: Vec::new() };
+    let mut transaction = store.transaction().await?;
+    let mut planned = Planned { connection: transaction.session()?, steps: Vec::new() };
     bundles::get(&mut planned, bundle).await?;
     bundles::list(&mut planned, None, 50).await?;
     bundles::versions(&mut planned, bundle, None, 50).await?;

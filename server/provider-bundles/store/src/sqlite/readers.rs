@@ -92,7 +92,7 @@ impl Reader<'_> {
 impl Session for Reader<'_> {
     type Row = SqliteRow;
 
-    fn dialect(sql: &Dialects) -> &'static str {
+    fn dialect(&self, sql: &Dialects) -> &'static str {
         sql.sqlite
     }
 

@@ -10,7 +10,7 @@ use sqlx::{Decode, Row, Sqlite, SqliteConnection, Type};
 impl Session for SqliteConnection {
     type Row = SqliteRow;
 
-    fn dialect(sql: &Dialects) -> &'static str {
+    fn dialect(&self, sql: &Dialects) -> &'static str {
         sql.sqlite
     }
 

@@ -8,12 +8,12 @@ use counterpart_store::{AuditHead, AuditLog, Change, Database, Postgres, Store, 
 use counterpart_test_support::wait::eventually;
 use tokio::task::JoinSet;
 
-async fn objects(store: &Postgres) -> Vec<String> {
+async fn objects(store: &Database) -> Vec<String> {
     let rows = store.rows(0, 1000).await.expect("rows");
     rows.iter().map(|row| row.object.replace("provider_bundle:", "")).collect()
 }
 
-async fn verified_rows(store: &Postgres) -> i64 {
+async fn verified_rows(store: &Database) -> i64 {
     match store.verify().await.expect("verify") {
         Verdict::Sound(head) => head.sequence,
         broken @ Verdict::Broken { .. } => unreachable!("{broken:?}"),
@@ -103,7 +103,7 @@ async fn a_user_who_may_only_read_verifies_the_sealed_rows() {
         .unwrap();
     let address =
         server.tls_url_for("auditor", "secret", &database.name).parse().expect("an address");
-    let auditor = Postgres::open_existing(patient(address)).await.expect("open");
+    let auditor = Database::from(Postgres::open_existing(patient(address)).await.expect("open"));
     assert_eq!(
         (verified_rows(&auditor).await, auditor.unsealed_rows().await.expect("count")),
         (1, 1)
@@ -120,8 +120,7 @@ async fn changes_by_sql_are_refused_or_found() {
     }
     let first = store.rows(0, 1).await.expect("rows").remove(0);
     let start = AuditHead::EMPTY;
-    let archiver = Database::from(store.clone());
-    archiver.record_archive(&start, &start.followed_by(&first), &actor()).await.expect("record");
+    store.record_archive(&start, &start.followed_by(&first), &actor()).await.expect("record");
     for (sql, reason) in [
         ("UPDATE audit SET subject = 'user:eve'", "only grows"),
         ("DELETE FROM audit", "only grows"),

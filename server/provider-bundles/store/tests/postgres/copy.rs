@@ -1,11 +1,10 @@
 //! Copies from a file to a server.
 
 use crate::pooler::Pooler;
-use crate::server::TestDatabase;
-use crate::suite::Everything;
+use crate::server::{TestDatabase, engine};
 use crate::suite::world::{entry, insert, largest, name, new_bundle, tell};
 use counterpart_store::{
-    AuditLog, Change, CopyError, CopyProgress, CopyReport, NewBundle, OpenError, Outbox,
+    AuditLog, Change, CopyError, CopyProgress, CopyReport, Database, NewBundle, OpenError, Outbox,
     RelationshipLog, Relationships, ServerRole, Sqlite, Store, Verdict, copy,
 };
 use counterpart_test_support::wait::PATIENCE;
@@ -14,7 +13,7 @@ use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
 /// Everything that the traits return.
-async fn content(store: &impl Everything) -> Vec<String> {
+async fn content(store: &Database) -> Vec<String> {
     let bundles = store.bundles(None, 1000).await.unwrap();
     let mut all = vec![
         format!("{:?}", store.clouds(None, 1000).await.unwrap()),
@@ -62,11 +61,11 @@ async fn the_files_of_releases_are_copied_whole_and_left_unchanged() {
         let report =
             copy(&path, &database.address(), Some("old keys"), |_| {}).await.expect("copy");
         assert!(std::fs::read(&path).unwrap() == bytes, "the file is unchanged");
-        let source = Sqlite::open(&path).await.unwrap();
+        let source = Database::from(Sqlite::open(&path).await.unwrap());
         let target = database.open().await;
         assert_eq!(content(&target).await, content(&source).await);
         assert!(report.tables[0].copied > 0 && report.head.sequence > 0, "{report:?}");
-        assert_eq!(target.cursor_keys("new keys").await.unwrap(), "old keys");
+        assert_eq!(engine(&target).cursor_keys("new keys").await.unwrap(), "old keys");
 
         check_next_numbers(&source, &target).await;
         assert!(
@@ -76,8 +75,8 @@ async fn the_files_of_releases_are_copied_whole_and_left_unchanged() {
 }
 
 /// The same writes get the same numbers.
-async fn check_next_numbers(source: &impl Everything, target: &impl Everything) {
-    async fn next_numbers(store: &impl Everything) -> impl PartialEq + std::fmt::Debug {
+async fn check_next_numbers(source: &Database, target: &Database) {
+    async fn next_numbers(store: &Database) -> impl PartialEq + std::fmt::Debug {
         tell(store, &[("Created", "next")]).await;
         store.append(entry("next").into()).await.unwrap();
         store.touch(vec!["cloud:next#viewer@user:ada".to_owned()]).await.unwrap();
@@ -95,7 +94,7 @@ async fn a_current_file_is_copied_in_batches_through_a_pooler() {
     let Some(database) = TestDatabase::create() else { return };
     let Some(pooler) = Pooler::start(&database) else { return };
     let (path, _folder) = released_file("f3c8d93");
-    let source = Sqlite::open(&path).await.unwrap();
+    let source = Database::from(Sqlite::open(&path).await.unwrap());
     let mut change = source.begin().await.unwrap();
     for number in 0..170 {
         let display_name = name("Größe \\N '\" 🦀");

@@ -6,7 +6,7 @@ use crate::suite::world::{
 };
 use counterpart::server::Transaction;
 use counterpart_store::{
-    AuditLog, Change, Outbox, Postgres, RelationshipLog, Relationships, Source, Store,
+    AuditLog, Change, Database, Outbox, RelationshipLog, Relationships, Source, Store,
 };
 use counterpart_test_support::wait::eventually;
 
@@ -37,7 +37,7 @@ const ROWS_READ: &str = "SELECT (SELECT sum(seq_tup_read) FROM pg_stat_user_tabl
                          <> 'filler') + (SELECT sum(idx_tup_read) FROM pg_stat_user_indexes)";
 
 /// Runs the statements of requests and of background tasks.
-async fn work(store: &Postgres, name: &str) {
+async fn work(store: &Database, name: &str) {
     let bundle = insert(store, new_bundle(name)).await;
     let cloud = attach(store, new_cloud(name, Source::Bundle(bundle.id, None))).await;
     update(store, &bundle, content("v2")).await;

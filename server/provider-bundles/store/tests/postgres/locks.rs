@@ -1,19 +1,19 @@
 //! The locks of servers.
 
 use crate::server::TestDatabase;
-use counterpart_store::{Postgres, ServerLock, ServerRole};
+use counterpart_store::{Database, ServerLock, ServerRole};
 use counterpart_test_support::wait::{PATIENCE, eventually};
 
 /// What the releases without leases run in a transaction that stays open.
 pub(crate) const RELEASED_LOCK: &str =
     "SELECT pg_advisory_xact_lock(hashtext('counterpart_bundles server'))";
 
-pub(crate) async fn try_lock(store: &Postgres, role: ServerRole) -> Option<ServerLock> {
+pub(crate) async fn try_lock(store: &Database, role: ServerRole) -> Option<ServerLock> {
     store.try_lock(role).await.expect("a response")
 }
 
 /// The store must have a long lease.
-pub(crate) async fn check_exclusion(store: &Postgres) {
+pub(crate) async fn check_exclusion(store: &Database) {
     let only = try_lock(store, ServerRole::Only).await.expect("free");
     assert!(try_lock(store, ServerRole::Only).await.is_none());
     assert!(try_lock(store, ServerRole::Replica).await.is_none());

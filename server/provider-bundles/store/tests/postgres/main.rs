@@ -26,7 +26,7 @@ async fn open_database(clock: &TestClock) -> Option<(Database, ReusedDatabase)> 
     let database = &reused.0;
     let store = database.open_with(|options| options.clock(clock.clock())).await;
     database.follow(clock);
-    Some((store.into(), reused))
+    Some((store, reused))
 }
 
 suite! { open_database }

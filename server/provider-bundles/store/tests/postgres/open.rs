@@ -1,7 +1,7 @@
 //! Opening databases: new, foreign and unsuitable ones.
 
-use crate::server::{PASSWORD, TestDatabase, USER, VERIFIER, patient};
-use counterpart_store::{Address, Postgres, RelationshipLog};
+use crate::server::{PASSWORD, TestDatabase, USER, VERIFIER, engine, patient};
+use counterpart_store::{Address, Database, Postgres, RelationshipLog};
 use tokio::task::JoinSet;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -11,7 +11,10 @@ async fn replicas_start_at_once_and_agree_on_cursor_keys() {
     for number in 0..5 {
         let database = database.clone();
         replicas.spawn(async move {
-            database.open().await.cursor_keys(&format!("key {number}")).await.expect("keys")
+            engine(&database.open().await)
+                .cursor_keys(&format!("key {number}"))
+                .await
+                .expect("keys")
         });
     }
     let keys = replicas.join_all().await;
@@ -82,6 +85,7 @@ async fn a_database_of_an_earlier_release_has_no_announcements() {
     let Some(database) = TestDatabase::create() else { return };
     database.open().await.close().await;
     database.query("DROP TABLE announcements; DELETE FROM migration WHERE version > 1").unwrap();
-    let reader = Postgres::open_existing(patient(database.address())).await.expect("open");
+    let reader =
+        Database::from(Postgres::open_existing(patient(database.address())).await.expect("open"));
     assert!(!reader.is_announced("a").await.expect("read"));
 }

@@ -1,10 +1,10 @@
 //! A server that crashes or lacks its standby, a failover, and a network that goes silent.
 
-use crate::server::{self, PASSWORD, TestDatabase, USER, patient};
+use crate::server::{self, PASSWORD, TestDatabase, USER, engine, patient};
 use crate::suite::world::{content, entry, insert, new_bundle, update};
 use counterpart_store::{
-    AuditLog, Change, Postgres, PostgresOptions, ServerRole, Store, StoreError, UpdateOutcome,
-    Verdict,
+    AuditLog, Change, Database, Postgres, PostgresOptions, ServerRole, Store, StoreError,
+    UpdateOutcome, Verdict,
 };
 use counterpart_test_support::postgres::Postgres as Server;
 use counterpart_test_support::wait::{PATIENCE, eventually};
@@ -35,8 +35,8 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     server::create_database(&server, "shop");
     let address = server.tls_url_for(USER, PASSWORD, "shop").parse().expect("an address");
     let options = patient(address);
-    let store = Postgres::open(options.clone()).await.unwrap();
-    let quiet = Postgres::open(options).await.unwrap();
+    let store = server::open(options.clone()).await;
+    let quiet = server::open(options).await;
     let bundle = insert(&store, new_bundle("kept")).await;
     quiet.append(entry("kept").into()).await.expect("append");
     let mut change = store.begin().await.expect("begin");
@@ -60,9 +60,12 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     assert!(matches!(store.verify().await, Ok(Verdict::Sound(head)) if head.sequence == 1));
 }
 
-async fn await_reason(store: &Postgres, reason: &str) {
+async fn await_reason(store: &Database, reason: &str) {
     eventually(reason, async || {
-        store.check_ready(SHORT / 2).await.is_err_and(|failure| failure.reason.contains(reason))
+        engine(store)
+            .check_ready(SHORT / 2)
+            .await
+            .is_err_and(|failure| failure.reason.contains(reason))
     })
     .await;
 }
@@ -77,9 +80,10 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
     let Some(server) = server::start() else { return };
     server::create_database(&server, "shop");
     let options = patient(server.url_for(USER, PASSWORD, "shop").parse().expect("an address"));
-    let other = Postgres::open(options.clone()).await.unwrap();
+    let other = server::open(options.clone()).await;
     let options = options.timeout(SHORT).max_connections(3);
     let store = eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await;
+    let store = Database::from(store);
     let of_waiting = |value: &str| {
         let sql = format!(
             "SELECT {value} FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = 'shop'"
@@ -121,7 +125,7 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
     }
 
     configure(&server, "RESET synchronous_standby_names");
-    eventually("it is ready", async || store.check_ready(SHORT).await.is_ok()).await;
+    eventually("it is ready", async || engine(&store).check_ready(SHORT).await.is_ok()).await;
 }
 
 #[tokio::test]
@@ -146,7 +150,7 @@ async fn readiness_names_an_exhausted_pool() {
     let change = store.begin().await.unwrap();
     await_reason(&store, "in use").await;
     drop(change);
-    store.check_ready(PATIENCE).await.unwrap();
+    engine(&store).check_ready(PATIENCE).await.unwrap();
 }
 
 #[tokio::test]
@@ -159,10 +163,8 @@ async fn a_store_follows_the_host_that_takes_writes() {
     let url = format!(
         "postgres://{USER}:{PASSWORD}@{hosts}/{name}?sslmode=disable&target_session_attrs=read-write"
     );
-    let store = Postgres::open(patient(url.parse().unwrap()).lease(PATIENCE)).await.unwrap();
-    let fixed = Postgres::open(patient(first.url_for(USER, PASSWORD, name).parse().unwrap()))
-        .await
-        .unwrap();
+    let store = server::open(patient(url.parse().unwrap()).lease(PATIENCE)).await;
+    let fixed = server::open(patient(first.url_for(USER, PASSWORD, name).parse().unwrap())).await;
     let mut lock = store.try_lock(ServerRole::Only).await.unwrap().expect("free");
     assert!(store.bundles(None, 1).await.unwrap().rows.is_empty());
 
@@ -170,7 +172,7 @@ async fn a_store_follows_the_host_that_takes_writes() {
     await_reason(&fixed, "is read-only").await;
     assert!(asks_for_the_primary(&fixed.append(entry("refused").into()).await));
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
-    eventually("it is ready", async || store.check_ready(PATIENCE).await.is_ok()).await;
+    eventually("it is ready", async || engine(&store).check_ready(PATIENCE).await.is_ok()).await;
     assert_eq!(store.bundles(None, 1).await.unwrap().rows.len(), 1);
 
     first.crash();
@@ -178,7 +180,7 @@ async fn a_store_follows_the_host_that_takes_writes() {
     first.restart();
     await_reason(&fixed, "hot standby").await;
     assert!(asks_for_the_primary(&fixed.try_lock(ServerRole::Only).await));
-    let started_later = Postgres::open(patient(url.parse().unwrap())).await.unwrap();
+    let started_later = server::open(patient(url.parse().unwrap())).await;
     assert!(started_later.try_lock(ServerRole::Only).await.unwrap().is_some());
 }
 
@@ -204,14 +206,17 @@ async fn proxy(to: SocketAddr, silence: watch::Receiver<bool>) -> SocketAddr {
 }
 
 /// A store with short timeouts and one connection, and the switch for its network.
-async fn behind_proxy(database: &TestDatabase) -> (Postgres, watch::Sender<bool>) {
+async fn behind_proxy(database: &TestDatabase) -> (Database, watch::Sender<bool>) {
     let (switch, silence) = watch::channel(false);
     let server = database.server.address();
     let url =
         database.url().replace(&server.to_string(), &proxy(server, silence).await.to_string());
     let address = format!("{url}&connect_timeout=2").parse().expect("an address");
     let options = PostgresOptions::new(address).timeout(SHORT).lease(SHORT * 2).max_connections(1);
-    (eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await, switch)
+    (
+        eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await.into(),
+        switch,
+    )
 }
 
 #[tokio::test]

@@ -3,14 +3,14 @@
 use crate::server::TestDatabase;
 use crate::suite::world::{TestClock, event, tell};
 use counterpart::server::Transaction;
-use counterpart_store::{Change, Clock, Event, Outbox, Postgres, Store};
+use counterpart_store::{Change, Clock, Database, Event, Outbox, Store};
 use counterpart_test_support::wait::eventually;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, SystemTime};
 use tokio::task::JoinSet;
 
 /// Two replicas with leases of 15 seconds, on a server whose clock the test moves.
-async fn replicas() -> Option<(Postgres, Postgres, TestClock)> {
+async fn replicas() -> Option<(Database, Database, TestClock)> {
     let database = TestDatabase::create()?;
     let clock = TestClock::default();
     let one = database.open().await;
@@ -19,11 +19,11 @@ async fn replicas() -> Option<(Postgres, Postgres, TestClock)> {
     Some((one, other, clock))
 }
 
-async fn claim(store: &Postgres) -> Vec<Event> {
+async fn claim(store: &Database) -> Vec<Event> {
     store.claim(10).await.expect("claim")
 }
 
-async fn claimed_names(store: &Postgres) -> Vec<String> {
+async fn claimed_names(store: &Database) -> Vec<String> {
     claim(store).await.iter().map(|event| format!("{} {}", event.name, event.aggregate)).collect()
 }
 

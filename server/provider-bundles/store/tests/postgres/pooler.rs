@@ -2,10 +2,10 @@
 //! the pooler.
 
 use crate::locks::{RELEASED_LOCK, try_lock};
-use crate::server::{PASSWORD, TestDatabase, USER, patient};
+use crate::server::{self, PASSWORD, TestDatabase, USER, engine, patient};
 use crate::suite;
 use crate::suite::world::TestClock;
-use counterpart_store::{Address, Postgres, ServerRole};
+use counterpart_store::{Address, Database, ServerRole};
 use counterpart_test_support::postgres::PgBouncer;
 use counterpart_test_support::wait::{PATIENCE, eventually};
 use std::time::Duration;
@@ -25,11 +25,11 @@ impl Pooler {
     }
 }
 
-async fn open(clock: &TestClock) -> Option<(Postgres, Pooler)> {
+async fn open(clock: &TestClock) -> Option<(Database, Pooler)> {
     let database = TestDatabase::create()?;
     let pooler = Pooler::start(&database)?;
     let options = patient(pooler.address.clone()).clock(clock.clock()).lease(PATIENCE);
-    let store = Postgres::open(options).await.expect("open");
+    let store = server::open(options).await;
     database.follow(clock);
     Some((store, pooler))
 }
@@ -51,12 +51,12 @@ async fn servers_exclude_each_other() {
 async fn a_pause_does_not_wait_for_the_lock() {
     let Some(database) = TestDatabase::create() else { return };
     let Some(pooler) = Pooler::start(&database) else { return };
-    let store = Postgres::open(patient(pooler.address.clone()).lease(PATIENCE)).await.unwrap();
+    let store = server::open(patient(pooler.address.clone()).lease(PATIENCE)).await;
     let _lock = try_lock(&store, ServerRole::Only).await.expect("free");
     pooler.process.command("PAUSE");
-    assert!(store.check_ready(Duration::from_millis(100)).await.is_err());
+    assert!(engine(&store).check_ready(Duration::from_millis(100)).await.is_err());
     pooler.process.command("RESUME");
-    store.check_ready(PATIENCE).await.unwrap();
+    engine(&store).check_ready(PATIENCE).await.unwrap();
     assert!(try_lock(&database.open().await, ServerRole::Replica).await.is_none());
 }
 
@@ -65,7 +65,7 @@ async fn a_lease_is_lost_to_a_released_server_a_failover_and_a_successor() {
     let Some(database) = TestDatabase::create() else { return };
     let Some(pooler) = Pooler::start(&database) else { return };
     // No lease expires by itself during the test.
-    let store = Postgres::open(patient(pooler.address.clone()).lease(PATIENCE * 10)).await.unwrap();
+    let store = server::open(patient(pooler.address.clone()).lease(PATIENCE * 10)).await;
     let mut lock = try_lock(&store, ServerRole::Only).await.expect("free");
     let released = database.hold(RELEASED_LOCK).await;
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("it yields");
@@ -84,7 +84,7 @@ async fn a_lease_is_lost_to_a_released_server_a_failover_and_a_successor() {
         .unwrap();
     let successor = database.open().await;
     assert!(try_lock(&successor, ServerRole::Only).await.is_none());
-    assert!(successor.has_expiring_lock().await.unwrap());
+    assert!(engine(&successor).has_expiring_lock().await.unwrap());
     database.query("UPDATE server_leases SET renewed_at = now() - duration").unwrap();
     eventually("it has expired", async || try_lock(&successor, ServerRole::Only).await).await;
 }

@@ -5,13 +5,13 @@ use crate::suite::world::{
     attach, content, declaration, insert, new_bundle, new_cloud, slug, source_patch,
 };
 use counterpart_store::{
-    Change, DeleteOutcome, InsertOutcome, PostgresChange, Source, Store, StoreError, UpdateOutcome,
+    Change, DatabaseChange, DeleteOutcome, InsertOutcome, Source, Store, StoreError, UpdateOutcome,
 };
 
 /// Runs an operation until it waits for a lock, and then commits the transaction that holds it.
 async fn after_waiting<T>(
     database: &TestDatabase,
-    first: PostgresChange,
+    first: DatabaseChange,
     second: impl Future<Output = Result<T, StoreError>>,
 ) -> T {
     let commit = async {

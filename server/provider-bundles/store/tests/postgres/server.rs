@@ -2,7 +2,7 @@
 //! superuser.
 
 use crate::suite::world::TestClock;
-use counterpart_store::{Address, Postgres, PostgresOptions};
+use counterpart_store::{Address, Database, Postgres, PostgresOptions};
 use counterpart_test_support::components::component;
 use counterpart_test_support::postgres::Postgres as Server;
 use counterpart_test_support::wait::{PATIENCE, eventually};
@@ -84,15 +84,15 @@ impl TestDatabase {
     }
 
     /// Opens the store as one more replica.
-    pub(crate) async fn open(&self) -> Postgres {
+    pub(crate) async fn open(&self) -> Database {
         self.open_with(|options| options).await
     }
 
     pub(crate) async fn open_with(
         &self,
         adjust: impl FnOnce(PostgresOptions) -> PostgresOptions,
-    ) -> Postgres {
-        Postgres::open(adjust(patient(self.address()))).await.expect("open")
+    ) -> Database {
+        open(adjust(patient(self.address()))).await
     }
 
     /// Runs SQL in the schema of the store, and returns its values.
@@ -160,6 +160,15 @@ impl Drop for ReusedDatabase {
             UNUSED.lock().expect("a list").push(self.0.clone());
         }
     }
+}
+
+pub(crate) async fn open(options: PostgresOptions) -> Database {
+    Postgres::open(options).await.expect("open").into()
+}
+
+pub(crate) fn engine(store: &Database) -> &Postgres {
+    let Database::Postgres(postgres) = store else { unreachable!("{store:?}") };
+    postgres
 }
 
 /// Options with a timeout that a busy machine does not reach.

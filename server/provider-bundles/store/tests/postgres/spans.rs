@@ -23,7 +23,7 @@ async fn each_operation_has_a_span_in_that_of_its_caller() {
         .with_writer(File::create(&log).expect("a file"))
         .init();
     for (store, system) in
-        [(Database::from(sqlite), "sqlite"), (database.open().await.into(), "postgresql")]
+        [(Database::from(sqlite), "sqlite"), (database.open().await, "postgresql")]
     {
         let request = async {
             insert(&store, new_bundle("shop")).await;

@@ -1,9 +1,9 @@
 //! Backups of a database in use.
 
 use crate::file::ask;
-use crate::open;
 use crate::suite::world::{TestClock, entry, insert, new_bundle};
-use counterpart_store::{AuditLog, Sqlite, Store, StoreError, Verdict};
+use crate::{engine, open, open_file, open_reader};
+use counterpart_store::{AuditLog, Store, StoreError, Verdict};
 
 #[tokio::test]
 async fn a_backup_is_a_complete_database() {
@@ -13,11 +13,11 @@ async fn a_backup_is_a_complete_database() {
     // With a transaction open.
     let copy = kept.path().join("copy.db");
     let change = store.begin().await.expect("begin");
-    store.backup(&copy).await.expect("backup");
+    engine(&store).backup(&copy).await.expect("backup");
     drop(change);
     insert(&store, new_bundle("later")).await;
     assert_eq!(ask(&copy, "PRAGMA integrity_check").await, "ok");
-    let restored = Sqlite::open(&copy).await.expect("open the copy");
+    let restored = open_file(&copy).await;
     assert_eq!(restored.bundles(None, 10).await.expect("bundles").rows, [bundle]);
     assert!(
         matches!(restored.verify().await.expect("verify"), Verdict::Sound(head) if head.sequence == 1)
@@ -28,9 +28,9 @@ async fn a_backup_is_a_complete_database() {
 async fn a_reader_can_write_a_backup() {
     let (store, kept) = open(TestClock::default().clock()).await;
     insert(&store, new_bundle("shop")).await;
-    let reader = Sqlite::open_to_read(store.path()).await.expect("open to read");
+    let reader = open_reader(engine(&store).path()).await;
     let copy = kept.path().join("copy.db");
-    reader.backup(&copy).await.expect("backup");
+    engine(&reader).backup(&copy).await.expect("backup");
     assert_eq!(ask(&copy, "SELECT count(*) || '' FROM bundles").await, "1");
 }
 
@@ -39,14 +39,14 @@ async fn backups_never_overwrite_a_file() {
     let (store, kept) = open(TestClock::default().clock()).await;
     let copy = kept.path().join("copy.db");
     std::fs::write(&copy, "precious").expect("write");
-    let error = store.backup(&copy).await.expect_err("refused");
+    let error = engine(&store).backup(&copy).await.expect_err("refused");
     assert!(
         matches!(&error, StoreError::Unavailable(reason) if reason.contains("already exists")),
         "{error}"
     );
     assert_eq!(std::fs::read_to_string(&copy).expect("read"), "precious");
-    assert!(store.backup(&kept.path().join("nowhere/copy.db")).await.is_err());
-    assert!(store.backup(store.path()).await.is_err());
+    assert!(engine(&store).backup(&kept.path().join("nowhere/copy.db")).await.is_err());
+    assert!(engine(&store).backup(engine(&store).path()).await.is_err());
     let left: Vec<_> = std::fs::read_dir(kept.path())
         .expect("list")
         .map(|entry| entry.expect("entry").file_name())

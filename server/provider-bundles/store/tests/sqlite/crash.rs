@@ -1,9 +1,10 @@
 //! Kills a writing process, and checks that every acknowledged change is there.
 
 use crate::file::{ask, directory};
+use crate::open_file;
 use crate::suite::world::{entry, event, new_bundle, new_cloud};
 use counterpart::server::Transaction;
-use counterpart_store::{AuditLog, Change, Outbox, Source, Sqlite, Store, Verdict};
+use counterpart_store::{AuditLog, Change, Database, Outbox, Source, Store, Verdict};
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -13,7 +14,7 @@ const FILE: &str = "COUNTERPART_STORE_CRASH_FILE";
 
 /// The process that is killed. It writes and prints each committed slug.
 async fn write_until_killed(path: &Path) {
-    let store = Sqlite::open(path).await.expect("open");
+    let store = open_file(path).await;
     let mut writers = Vec::new();
     for writer in 0..4 {
         let store = store.clone();
@@ -28,7 +29,7 @@ async fn write_until_killed(path: &Path) {
     }
 }
 
-async fn write(store: &Sqlite, slug: &str) {
+async fn write(store: &Database, slug: &str) {
     let bundle = new_bundle(slug);
     let id = bundle.id.get().to_string();
     let cloud = new_cloud(slug, Source::Bundle(bundle.id, None));
@@ -74,7 +75,7 @@ async fn acknowledged_changes_survive_a_kill() {
     let mut acknowledged = Vec::new();
     for round in 0..4 {
         acknowledged.extend(run_and_kill(&path, Duration::from_millis(250 + 90 * round)));
-        let store = Sqlite::open(&path).await.expect("open after the crash");
+        let store = open_file(&path).await;
         let there: Vec<String> = store
             .bundles(None, 100_000)
             .await

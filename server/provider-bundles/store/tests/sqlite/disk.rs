@@ -2,13 +2,14 @@
 //! space.
 
 use crate::file::directory;
+use crate::open_file;
 use crate::suite::world::{entry, event, insert, largest, new_bundle};
 use counterpart::server::Transaction;
 use counterpart_store::{
-    AuditLog, Change, NewBundle, Options, Outbox, Sqlite, Store, StoreError, Verdict,
+    AuditLog, Change, Database, NewBundle, Options, Outbox, Store, StoreError, Verdict,
 };
 
-async fn create(store: &Sqlite, number: usize) -> Result<(), StoreError> {
+async fn create(store: &Database, number: usize) -> Result<(), StoreError> {
     let mut change = store.begin().await?;
     let bundle = NewBundle { declaration: largest(), ..new_bundle(&format!("b{number:04}")) };
     let id = bundle.id.get().to_string();
@@ -22,7 +23,7 @@ async fn changes_fail_on_a_full_disk_and_work_again_later() {
     let directory = directory();
     let path = directory.path().join("store.db");
     let options = |max_pages| Options { max_pages, ..Options::new(&path) };
-    let store = Sqlite::open(options(Some(120))).await.expect("open");
+    let store = open_file(options(Some(120))).await;
     let mut acknowledged = 0;
     let error = loop {
         match create(&store, acknowledged).await {
@@ -44,12 +45,12 @@ async fn changes_fail_on_a_full_disk_and_work_again_later() {
     }
     store.close().await;
     drop(store);
-    let store = Sqlite::open(options(None)).await.expect("open with room");
+    let store = open_file(options(None)).await;
     assert!(store.events(None, 1000).await.expect("events").is_empty());
     create(&store, acknowledged).await.expect("there is room");
 }
 
-async fn check(store: &Sqlite, acknowledged: usize) {
+async fn check(store: &Database, acknowledged: usize) {
     assert_eq!(store.bundles(None, 1000).await.expect("bundles").rows.len(), acknowledged);
     assert_eq!(store.events(None, 1000).await.expect("events").len(), acknowledged);
     let Verdict::Sound(head) = store.verify().await.expect("verify") else { unreachable!("sound") };
@@ -61,7 +62,7 @@ async fn audit_rows_fail_on_a_full_disk_and_reads_continue() {
     let directory = directory();
     let options =
         Options { max_pages: Some(60), ..Options::new(directory.path().join("store.db")) };
-    let store = Sqlite::open(options).await.expect("open");
+    let store = open_file(options).await;
     insert(&store, new_bundle("shop")).await;
     let mut acknowledged = 0;
     while store.append(entry(&"x".repeat(2000)).into()).await.is_ok() {

@@ -2,6 +2,7 @@
 
 use crate::file::{ask, directory, tamper};
 use crate::suite::world::{entry, insert, new_bundle};
+use crate::{engine, open_file, open_reader};
 use counterpart_store::{
     AuditLog, AuditRow, OpenError, Options, Outbox, Relationships, Sqlite, Store, StoreError,
 };
@@ -15,12 +16,12 @@ async fn open_error(path: &Path) -> OpenError {
 async fn a_missing_file_is_created_and_can_be_reopened() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
+    let store = open_file(&path).await;
     let bundle = insert(&store, new_bundle("shop")).await;
     store.close().await;
     drop(store);
     assert!(!path.with_file_name("store.db-wal").exists(), "one whole file is left");
-    let store = Sqlite::open(&path).await.expect("open again");
+    let store = open_file(&path).await;
     assert_eq!(store.bundle(bundle.id).await.expect("read"), Some(bundle));
 }
 
@@ -30,9 +31,9 @@ async fn all_files_are_private_to_their_owner() {
     use std::os::unix::fs::PermissionsExt;
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
+    let store = open_file(&path).await;
     insert(&store, new_bundle("shop")).await;
-    store.backup(&directory.path().join("copy.db")).await.expect("backup");
+    engine(&store).backup(&directory.path().join("copy.db")).await.expect("backup");
     for file in ["store.db", "store.db-wal", "store.db-shm", "store.db.lock", "copy.db"] {
         let mode = std::fs::metadata(directory.path().join(file)).expect(file).permissions().mode();
         assert_eq!(mode & 0o777, 0o600, "{file}");
@@ -43,7 +44,7 @@ async fn all_files_are_private_to_their_owner() {
 async fn committed_data_is_visible_to_other_connections() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
+    let store = open_file(&path).await;
     insert(&store, new_bundle("shop")).await;
     assert_eq!(ask(&path, "PRAGMA journal_mode").await, "wal");
     assert_eq!(ask(&path, "SELECT count(*) || '' FROM bundles").await, "1");
@@ -53,7 +54,7 @@ async fn committed_data_is_visible_to_other_connections() {
 async fn a_second_writer_is_rejected() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
+    let store = open_file(&path).await;
     let error = open_error(&path).await;
     assert!(matches!(error, OpenError::InUse(_)), "{error}");
     assert_eq!(
@@ -73,8 +74,8 @@ async fn a_second_writer_is_rejected() {
 async fn readers_work_next_to_a_writer_and_cannot_write() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
-    let reader = Sqlite::open_to_read(&path).await.expect("open to read");
+    let store = open_file(&path).await;
+    let reader = open_reader(&path).await;
     let bundle = insert(&store, new_bundle("shop")).await;
     store.append(entry("1").into()).await.expect("append");
     store.touch(vec!["platform:plexsphere#admin@user:ada".to_owned()]).await.expect("touch");
@@ -90,7 +91,7 @@ async fn readers_work_next_to_a_writer_and_cannot_write() {
     store.close().await;
     drop(store);
     // The same without a writer.
-    let alone = Sqlite::open_to_read(&path).await.expect("open to read");
+    let alone = open_reader(&path).await;
     assert_eq!(alone.rows(0, 10).await.expect("rows").len(), 1);
 }
 
@@ -134,7 +135,7 @@ async fn files_that_are_not_databases_are_left_unchanged() {
 
 /// Creates a database of several pages.
 async fn fill(path: &Path) {
-    let store = Sqlite::open(path).await.expect("open");
+    let store = open_file(path).await;
     for number in 0..50 {
         insert(&store, new_bundle(&format!("b{number}"))).await;
     }
@@ -166,7 +167,7 @@ async fn a_damaged_page_is_reported_as_an_error() {
     bytes[(root - 1) * 4096..root * 4096].fill(0xff);
     let damaged = directory.path().join("damaged.db");
     std::fs::write(&damaged, bytes).expect("write");
-    let store = Sqlite::open(&damaged).await.expect("the schema is whole");
+    let store = open_file(&damaged).await;
     assert!(matches!(store.bundles(None, 10).await, Err(StoreError::Corrupt(_))));
 }
 
@@ -219,6 +220,6 @@ async fn a_full_disk_is_reported_while_opening() {
         .await
         .expect_err("full");
     assert!(matches!(error, OpenError::DiskFull(_)), "{error}");
-    let store = Sqlite::open(&path).await.expect("nothing half done was left");
+    let store = open_file(&path).await;
     insert(&store, new_bundle("shop")).await;
 }

@@ -2,6 +2,7 @@
 
 use crate::file::{ask, directory};
 use crate::suite::administration::actor;
+use crate::{open_file, open_reader};
 use counterpart_database::FileLock;
 use counterpart_store::{
     AccessChange, AuditLog, Database, OpenError, RelationshipLog, Relationships, Sqlite, Verdict,
@@ -21,9 +22,9 @@ async fn a_command_writes_next_to_a_server() {
     let directory = directory();
     let path = directory.path().join("store.db");
     let admin = vec!["platform:plexsphere#admin@user:ada".to_owned()];
-    let server = Sqlite::open(&path).await.expect("open");
+    let server = open_file(&path).await;
     server.touch(admin.clone()).await.expect("touch");
-    let command = Sqlite::open_shared(&path).await.expect("open");
+    let command = Database::from(Sqlite::open_shared(&path).await.expect("open"));
     command.revoke(admin.clone()).await.expect("revoke");
     command.close().await;
     server.touch(admin).await.expect("touch");
@@ -61,7 +62,7 @@ async fn no_command_writes_next_to_a_server_of_the_first_schema() {
 async fn a_released_file_reads_the_same_before_and_after_its_migration() {
     let directory = directory();
     let path = released_file("f3c8d93", &directory);
-    let read = async |store: Sqlite| {
+    let read = async |store: Database| {
         let log = (
             store.changes(0, 1000).await.expect("changes"),
             store.log_state().await.expect("state"),
@@ -73,7 +74,7 @@ async fn a_released_file_reads_the_same_before_and_after_its_migration() {
         store.close().await;
         all
     };
-    let before = read(Sqlite::open_to_read(&path).await.expect("open to read")).await;
+    let before = read(open_reader(&path).await).await;
     assert!(before.0.1.head > 0 && matches!(before.2, Verdict::Sound(_)), "{before:?}");
-    assert_eq!(read(Sqlite::open(&path).await.expect("open")).await, before);
+    assert_eq!(read(open_file(&path).await).await, before);
 }

@@ -1,15 +1,16 @@
 //! Manipulated audit logs. Verification finds the first row that does not match.
 
 use crate::file::{directory, tamper};
+use crate::open_file;
 use crate::suite::administration::actor;
 use crate::suite::world::entry;
-use counterpart_store::{AuditHead, AuditLog, AuditRow, Database, Sqlite, Verdict};
+use counterpart_store::{AuditHead, AuditLog, AuditRow, Verdict};
 
 /// Writes ten rows, manipulates the file with SQL, and verifies it.
 async fn verdict(sql: &str) -> Verdict {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
+    let store = open_file(&path).await;
     for number in 0..10_i64 {
         let row = AuditRow { item_count: Some(number), ..entry(&number.to_string()).into() };
         store
@@ -40,13 +41,10 @@ async fn check(sql: &str, at: i64, why: &str) {
 async fn triggers_prevent_changes_of_rows() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let store = Sqlite::open(&path).await.expect("open");
+    let store = open_file(&path).await;
     store.append(entry("1").into()).await.expect("append");
     let end = store.head().await.expect("head");
-    Database::from(store.clone())
-        .record_archive(&AuditHead::EMPTY, &end, &actor())
-        .await
-        .expect("record");
+    store.record_archive(&AuditHead::EMPTY, &end, &actor()).await.expect("record");
     store.close().await;
     for sql in ["DELETE FROM audit", "UPDATE audit SET subject = 'user:eve'"] {
         let path = path.clone();

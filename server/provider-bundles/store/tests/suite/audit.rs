@@ -1,13 +1,14 @@
 //! Tests of the audit log.
 
-use super::Everything;
 use super::world::{TestClock, entry, insert, json, new_bundle};
 use counterpart::server::{AuditEntry, AuditOutcome, Caller, Transaction};
-use counterpart_store::{AuditHead, AuditRow, Change, Decision, Verdict};
+use counterpart_store::{
+    AuditHead, AuditLog, AuditRow, Change, Database, Decision, Store, Verdict,
+};
 use std::time::{Duration, UNIX_EPOCH};
 use tokio::task::JoinSet;
 
-pub(crate) async fn verification_accepts_an_unchanged_log<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn verification_accepts_an_unchanged_log(store: Database, _: TestClock) {
     let empty = AuditHead { sequence: 0, hash: [0; 32] };
     assert_eq!(store.head().await.expect("head"), empty);
     assert_eq!(store.verify().await.expect("verify"), Verdict::Sound(empty));
@@ -26,7 +27,7 @@ pub(crate) async fn verification_accepts_an_unchanged_log<S: Everything>(store: 
     assert_eq!(store.verify().await.expect("verify"), Verdict::Sound(head));
 }
 
-pub(crate) async fn rows_are_returned_as_written<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn rows_are_returned_as_written(store: Database, _: TestClock) {
     let row = AuditRow {
         sequence: 0,
         at: UNIX_EPOCH + Duration::from_micros(1_772_281_800_123_456),
@@ -51,7 +52,7 @@ pub(crate) async fn rows_are_returned_as_written<S: Everything>(store: S, _: Tes
     assert_eq!(store.rows(1, 10).await.expect("rows"), [second]);
 }
 
-pub(crate) async fn concurrent_rows_are_all_written<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn concurrent_rows_are_all_written(store: Database, _: TestClock) {
     let mut readers = JoinSet::new();
     for number in 0..300 {
         let store = store.clone();
@@ -75,7 +76,7 @@ pub(crate) async fn concurrent_rows_are_all_written<S: Everything>(store: S, _: 
     assert!(matches!(store.verify().await.expect("verify"), Verdict::Sound(_)));
 }
 
-pub(crate) async fn audit_entries_are_converted<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn audit_entries_are_converted(store: Database, _: TestClock) {
     let list = AuditEntry { id: None, context: json(r#"{"item_count":7}"#), ..entry("") };
     let denied = AuditEntry {
         outcome: AuditOutcome::Failed(403),
@@ -105,7 +106,7 @@ pub(crate) async fn audit_entries_are_converted<S: Everything>(store: S, _: Test
     assert_eq!(denied.correlation_id.as_deref(), Some("01ARZ3NDEKTSV4RRFFQ69G5FAV"));
 }
 
-pub(crate) async fn a_dropped_change_writes_no_row<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn a_dropped_change_writes_no_row(store: Database, _: TestClock) {
     let mut change = store.begin().await.expect("begin");
     change.insert_bundle(new_bundle("lost")).await.expect("insert");
     change.append(Some(entry("lost")), None).await.expect("append");
@@ -115,10 +116,7 @@ pub(crate) async fn a_dropped_change_writes_no_row<S: Everything>(store: S, _: T
     assert!(store.rows(0, 10).await.expect("rows").is_empty());
 }
 
-pub(crate) async fn rows_keep_their_order_when_the_clock_jumps<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn rows_keep_their_order_when_the_clock_jumps(store: Database, _: TestClock) {
     let times = [2_000, 1_000, 3_000, 0];
     for micros in times {
         let row = AuditRow { at: UNIX_EPOCH + Duration::from_micros(micros), ..entry("1").into() };

@@ -1,14 +1,15 @@
 //! Tests of bundles and their versions.
 
-use super::Everything;
 use super::world::{
     TestClock, bundle_id, content, declaration, done, insert, largest, name, new_bundle, publisher,
     rename, slug, update, version,
 };
-use counterpart_store::{Change, DeleteOutcome, InsertOutcome, NewBundle, UpdateOutcome};
+use counterpart_store::{
+    Change, Database, DeleteOutcome, InsertOutcome, NewBundle, Store, UpdateOutcome,
+};
 use provider_bundles::types::CloudProvider;
 
-pub(crate) async fn bundles_are_inserted_and_read<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn bundles_are_inserted_and_read(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     assert_eq!(store.bundle(bundle.id).await.expect("read"), Some(bundle.clone()));
     assert_eq!((bundle.latest_version, bundle.revision), (version(1), 1));
@@ -21,21 +22,21 @@ pub(crate) async fn bundles_are_inserted_and_read<S: Everything>(store: S, _: Te
     assert_eq!(versions.rows[0].created_at, bundle.created_at);
 }
 
-pub(crate) async fn bundle_slugs_are_unique<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn bundle_slugs_are_unique(store: Database, _: TestClock) {
     insert(&store, new_bundle("shop")).await;
     let other = NewBundle { provider: CloudProvider::Gcp, ..new_bundle("shop") };
     let mut change = store.begin().await.expect("begin");
     assert_eq!(change.insert_bundle(other).await.expect("insert"), InsertOutcome::SlugTaken);
 }
 
-pub(crate) async fn bundle_ids_are_unique<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn bundle_ids_are_unique(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let other = NewBundle { id: bundle.id, ..new_bundle("other") };
     let mut change = store.begin().await.expect("begin");
     assert_eq!(change.insert_bundle(other).await.expect("insert"), InsertOutcome::Conflict);
 }
 
-pub(crate) async fn bundles_are_paged_by_slug<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn bundles_are_paged_by_slug(store: Database, _: TestClock) {
     // Sorted by bytes, `-` comes before digits, and digits before letters.
     for text in ["b", "a0", "a-b", "a", "0", "ab", "z"] {
         insert(&store, new_bundle(text)).await;
@@ -57,7 +58,7 @@ pub(crate) async fn bundles_are_paged_by_slug<S: Everything>(store: S, _: TestCl
     assert!(!whole.more && whole.rows.len() == 7);
 }
 
-pub(crate) async fn new_content_publishes_a_version<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn new_content_publishes_a_version(store: Database, _: TestClock) {
     let first = insert(&store, new_bundle("shop")).await;
     let second = done(update(&store, &first, content("v2.0.0")).await);
     assert_eq!((second.latest_version, second.revision), (version(2), 2));
@@ -73,7 +74,7 @@ pub(crate) async fn new_content_publishes_a_version<S: Everything>(store: S, _: 
     assert_eq!(versions[0].created_by, publisher("user:bob"));
 }
 
-pub(crate) async fn a_new_name_publishes_no_version<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn a_new_name_publishes_no_version(store: Database, _: TestClock) {
     let first = insert(&store, new_bundle("shop")).await;
     let second = done(update(&store, &first, rename("Das Geschäft 🛒")).await);
     assert_eq!(second.display_name, name("Das Geschäft 🛒"));
@@ -82,7 +83,7 @@ pub(crate) async fn a_new_name_publishes_no_version<S: Everything>(store: S, _: 
     assert_eq!(store.bundle(first.id).await.expect("read"), Some(second));
 }
 
-pub(crate) async fn updates_of_an_old_revision_are_stale<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn updates_of_an_old_revision_are_stale(store: Database, _: TestClock) {
     let read = insert(&store, new_bundle("shop")).await;
     done(update(&store, &read, rename("first")).await);
     assert_eq!(update(&store, &read, rename("second")).await, UpdateOutcome::Stale);
@@ -91,7 +92,7 @@ pub(crate) async fn updates_of_an_old_revision_are_stale<S: Everything>(store: S
     assert_eq!(update(&store, &unknown, rename("third")).await, UpdateOutcome::Stale);
 }
 
-pub(crate) async fn versions_are_listed_newest_first<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn versions_are_listed_newest_first(store: Database, _: TestClock) {
     let mut bundle = insert(&store, new_bundle("shop")).await;
     for number in 2..=5 {
         bundle = done(update(&store, &bundle, content(&format!("v{number}"))).await);
@@ -109,7 +110,7 @@ pub(crate) async fn versions_are_listed_newest_first<S: Everything>(store: S, _:
     assert!(store.versions(bundle_id(), None, 3).await.expect("page").rows.is_empty());
 }
 
-pub(crate) async fn bundles_are_deleted_with_their_versions<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn bundles_are_deleted_with_their_versions(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut change = store.begin().await.expect("begin");
     assert_eq!(change.delete_bundle(bundle.id).await.expect("delete"), DeleteOutcome::Done);
@@ -120,7 +121,7 @@ pub(crate) async fn bundles_are_deleted_with_their_versions<S: Everything>(store
     assert_eq!(change.delete_bundle(bundle.id).await.expect("delete"), DeleteOutcome::Missing);
 }
 
-pub(crate) async fn a_dropped_change_has_no_effect<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn a_dropped_change_has_no_effect(store: Database, _: TestClock) {
     let kept = insert(&store, new_bundle("kept")).await;
     let mut change = store.begin().await.expect("begin");
     change.insert_bundle(new_bundle("lost")).await.expect("insert");
@@ -131,7 +132,7 @@ pub(crate) async fn a_dropped_change_has_no_effect<S: Everything>(store: S, _: T
     insert(&store, new_bundle("lost")).await;
 }
 
-pub(crate) async fn the_largest_declaration_can_be_stored<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn the_largest_declaration_can_be_stored(store: Database, _: TestClock) {
     let new = NewBundle {
         declaration: largest(),
         display_name: name(&"🛒".repeat(256)),
@@ -142,10 +143,7 @@ pub(crate) async fn the_largest_declaration_can_be_stored<S: Everything>(store: 
     assert_eq!(store.bundle(bundle.id).await.expect("read"), Some(bundle));
 }
 
-pub(crate) async fn the_slug_of_a_deleted_bundle_can_be_reused<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn the_slug_of_a_deleted_bundle_can_be_reused(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut change = store.begin().await.expect("begin");
     assert_eq!(change.delete_bundle(bundle.id).await.expect("delete"), DeleteOutcome::Done);
@@ -157,7 +155,7 @@ pub(crate) async fn the_slug_of_a_deleted_bundle_can_be_reused<S: Everything>(
     assert_eq!(store.bundles(None, 10).await.expect("page").rows.len(), 1);
 }
 
-pub(crate) async fn a_conflict_does_not_end_the_transaction<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn a_conflict_does_not_end_the_transaction(store: Database, _: TestClock) {
     let taken = insert(&store, new_bundle("taken")).await;
     let mut change = store.begin().await.expect("begin");
     let before = new_bundle("before");

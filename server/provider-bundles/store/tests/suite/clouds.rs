@@ -1,16 +1,16 @@
 //! Tests of Clouds, and of their references to bundles.
 
-use super::Everything;
 use super::world::{
     TestClock, attach, bundle_id, cloud_id, content, declaration, done, insert, move_cloud, name,
     new_bundle, new_cloud, source_patch, update, version,
 };
 use counterpart_store::{
-    Change, CloudPatch, DeleteOutcome, InsertOutcome, NewCloud, Pin, Source, UpdateOutcome,
+    Change, CloudPatch, Database, DeleteOutcome, InsertOutcome, NewCloud, Pin, Source, Store,
+    UpdateOutcome,
 };
 use provider_bundles::types::CloudProvider;
 
-pub(crate) async fn clouds_can_have_their_own_declaration<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn clouds_can_have_their_own_declaration(store: Database, _: TestClock) {
     let cloud = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
     assert_eq!(
         (cloud.pin, cloud.declaration.clone(), cloud.revision),
@@ -20,10 +20,7 @@ pub(crate) async fn clouds_can_have_their_own_declaration<S: Everything>(store: 
     assert_eq!(store.cloud(cloud_id()).await.expect("read"), None);
 }
 
-pub(crate) async fn clouds_use_the_latest_version_by_default<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn clouds_use_the_latest_version_by_default(store: Database, _: TestClock) {
     let first = insert(&store, new_bundle("shop")).await;
     let second = done(update(&store, &first, content("v2")).await);
     let cloud = attach(&store, new_cloud("c", Source::Bundle(first.id, None))).await;
@@ -34,10 +31,7 @@ pub(crate) async fn clouds_use_the_latest_version_by_default<S: Everything>(
     assert_eq!(store.cloud(cloud.id).await.expect("read"), Some(cloud));
 }
 
-pub(crate) async fn clouds_can_change_their_declaration_source<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn clouds_can_change_their_declaration_source(store: Database, _: TestClock) {
     let first = insert(&store, new_bundle("shop")).await;
     done(update(&store, &first, content("v2")).await);
     let cloud = attach(&store, new_cloud("c", Source::Bundle(first.id, Some(version(1))))).await;
@@ -58,7 +52,7 @@ pub(crate) async fn clouds_can_change_their_declaration_source<S: Everything>(
     assert_eq!(store.cloud(cloud.id).await.expect("read"), Some(renamed));
 }
 
-pub(crate) async fn unusable_bundles_are_reported<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn unusable_bundles_are_reported(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let cloud = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
     let gcp = NewCloud {
@@ -109,7 +103,7 @@ pub(crate) async fn unusable_bundles_are_reported<S: Everything>(store: S, _: Te
     assert_eq!(store.cloud(cloud.id).await.expect("read"), Some(cloud));
 }
 
-pub(crate) async fn clouds_of_a_bundle_are_paged_by_id<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn clouds_of_a_bundle_are_paged_by_id(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let other = insert(&store, new_bundle("other")).await;
     let mut ids = Vec::new();
@@ -128,7 +122,7 @@ pub(crate) async fn clouds_of_a_bundle_are_paged_by_id<S: Everything>(store: S, 
     assert_eq!(seen, ids);
 }
 
-pub(crate) async fn clouds_are_paged_by_slug<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn clouds_are_paged_by_slug(store: Database, _: TestClock) {
     for text in ["c", "a", "b"] {
         attach(&store, new_cloud(text, Source::Own(declaration("v7")))).await;
     }
@@ -139,7 +133,7 @@ pub(crate) async fn clouds_are_paged_by_slug<S: Everything>(store: S, _: TestClo
     assert_eq!((rest.rows.len(), rest.more), (1, false));
 }
 
-pub(crate) async fn bundles_in_use_are_not_deleted<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn bundles_in_use_are_not_deleted(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     for text in ["a", "b"] {
         attach(&store, new_cloud(text, Source::Bundle(bundle.id, None))).await;
@@ -153,10 +147,7 @@ pub(crate) async fn bundles_in_use_are_not_deleted<S: Everything>(store: S, _: T
     assert!(store.bundle(bundle.id).await.expect("read").is_some());
 }
 
-pub(crate) async fn cloud_updates_of_an_old_revision_are_stale<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn cloud_updates_of_an_old_revision_are_stale(store: Database, _: TestClock) {
     let read = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
     done(move_cloud(&store, &read, source_patch(Source::Own(declaration("v8")))).await);
     assert_eq!(
@@ -170,7 +161,7 @@ pub(crate) async fn cloud_updates_of_an_old_revision_are_stale<S: Everything>(
     );
 }
 
-pub(crate) async fn clouds_can_be_deleted<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn clouds_can_be_deleted(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let cloud = attach(&store, new_cloud("c", Source::Bundle(bundle.id, None))).await;
     let mut change = store.begin().await.expect("begin");
@@ -181,7 +172,7 @@ pub(crate) async fn clouds_can_be_deleted<S: Everything>(store: S, _: TestClock)
     assert_eq!(store.cloud(cloud.id).await.expect("read"), None);
 }
 
-pub(crate) async fn cloud_slugs_and_ids_are_unique<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn cloud_slugs_and_ids_are_unique(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("same")).await;
     let cloud = attach(&store, new_cloud("same", Source::Bundle(bundle.id, None))).await;
     let mut change = store.begin().await.expect("begin");

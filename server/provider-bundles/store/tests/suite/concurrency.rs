@@ -1,12 +1,12 @@
 //! Tests with concurrent changes.
 
-use super::Everything;
 use super::world::{
     TestClock, attach, content, declaration, entry, event, insert, new_bundle, new_cloud, version,
 };
 use counterpart::server::Transaction;
 use counterpart_store::{
-    Change, DeleteOutcome, InsertOutcome, Pin, Source, UpdateOutcome, Verdict,
+    AuditLog, Change, Database, DeleteOutcome, InsertOutcome, Outbox, Pin, Source, Store,
+    UpdateOutcome, Verdict,
 };
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -14,8 +14,8 @@ use tokio::task::JoinSet;
 
 /// Updates a bundle as a handler does: reads it first, and writes with the revision that was read.
 /// Returns the published version, or `None` if another update was faster.
-async fn patch<S: Everything>(
-    store: S,
+async fn patch(
+    store: Database,
     id: provider_bundles::types::ProviderBundleId,
     tag: String,
 ) -> Option<i64> {
@@ -35,7 +35,7 @@ async fn patch<S: Everything>(
     }
 }
 
-pub(crate) async fn concurrent_updates_lose_no_version<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn concurrent_updates_lose_no_version(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut writers = JoinSet::new();
     for writer in 0..64 {
@@ -64,7 +64,7 @@ pub(crate) async fn concurrent_updates_lose_no_version<S: Everything>(store: S, 
     assert_eq!(head.sequence, i64::try_from(accepted).expect("few"));
 }
 
-pub(crate) async fn deletions_race_with_new_clouds<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn deletions_race_with_new_clouds(store: Database, _: TestClock) {
     for round in 0..12 {
         let bundle = insert(&store, new_bundle(&format!("b{round}"))).await;
         let mut attaches = JoinSet::new();
@@ -95,7 +95,7 @@ pub(crate) async fn deletions_race_with_new_clouds<S: Everything>(store: S, _: T
     }
 }
 
-pub(crate) async fn one_of_many_equal_slugs_wins<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn one_of_many_equal_slugs_wins(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut attaches = JoinSet::new();
     for _ in 0..16 {
@@ -126,10 +126,7 @@ pub(crate) async fn one_of_many_equal_slugs_wins<S: Everything>(store: S, _: Tes
 
 /// Cancels changes at random moments. Each is either complete or absent, and later changes do not
 /// have to wait.
-pub(crate) async fn cancelled_changes_are_complete_or_absent<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn cancelled_changes_are_complete_or_absent(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut tasks = Vec::new();
     for number in 0..60_u64 {

@@ -1,5 +1,4 @@
-//! Tests for every database engine, written against the traits of the store. Each gets an empty
-//! database.
+//! Tests for every database engine. Each gets an empty database.
 
 pub(crate) mod administration;
 pub(crate) mod audit;
@@ -10,11 +9,6 @@ pub(crate) mod outbox;
 pub(crate) mod relationships;
 pub(crate) mod time;
 pub(crate) mod world;
-
-use counterpart_store::{AuditLog, Outbox, RelationshipLog, Store};
-
-pub(crate) trait Everything: Store + AuditLog + Outbox + RelationshipLog {}
-impl<T: Store + AuditLog + Outbox + RelationshipLog> Everything for T {}
 
 /// Runs all tests on one engine. `$open` is an `async fn(&TestClock) -> Option<(Database, _)>`; the
 /// second value, such as a temporary directory, is dropped at the end of the test. `None` skips the

@@ -1,18 +1,14 @@
 //! Tests of the outbox.
 
-use super::Everything;
 use super::world::{TestClock, json, tell};
-use counterpart_store::{Event, EventState};
+use counterpart_store::{Database, Event, EventState, Outbox};
 use std::time::Duration;
 
 fn told(events: &[Event]) -> Vec<(&str, &str)> {
     events.iter().map(|event| (event.name.as_str(), event.aggregate.as_str())).collect()
 }
 
-pub(crate) async fn events_are_claimed_in_order_for_each_object<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn events_are_claimed_in_order_for_each_object(store: Database, _: TestClock) {
     tell(
         &store,
         &[("Created", "a"), ("Created", "b"), ("Updated", "a"), ("Deleted", "a"), ("Created", "c")],
@@ -36,7 +32,7 @@ pub(crate) async fn events_are_claimed_in_order_for_each_object<S: Everything>(
     assert!(store.events(None, 10).await.expect("events").is_empty());
 }
 
-pub(crate) async fn refused_events_wait_and_finally_die<S: Everything>(store: S, clock: TestClock) {
+pub(crate) async fn refused_events_wait_and_finally_die(store: Database, clock: TestClock) {
     tell(&store, &[("Created", "a"), ("Updated", "a"), ("Created", "b")]).await;
     let id = store.claim(1).await.expect("claim")[0].id;
     store.refused(id, "not a relation", Some(Duration::from_secs(30))).await.expect("refused");
@@ -53,7 +49,7 @@ pub(crate) async fn refused_events_wait_and_finally_die<S: Everything>(store: S,
     assert_eq!((dead.len(), dead[0].attempts, dead[0].state), (1, 2, EventState::Dead));
 }
 
-pub(crate) async fn dead_events_can_be_retried<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn dead_events_can_be_retried(store: Database, _: TestClock) {
     tell(&store, &[("Created", "a"), ("Created", "b"), ("Created", "c")]).await;
     let ids: Vec<i64> =
         store.claim(10).await.expect("claim").iter().map(|event| event.id).collect();
@@ -69,10 +65,7 @@ pub(crate) async fn dead_events_can_be_retried<S: Everything>(store: S, _: TestC
     assert_eq!(events[1].last_error.as_deref(), Some("no"), "why it died stays known");
 }
 
-pub(crate) async fn the_lag_counts_pending_and_dead_events<S: Everything>(
-    store: S,
-    clock: TestClock,
-) {
+pub(crate) async fn the_lag_counts_pending_and_dead_events(store: Database, clock: TestClock) {
     let lag = store.lag().await.expect("lag");
     assert_eq!((lag.pending, lag.dead, lag.oldest), (0, 0, Duration::ZERO));
     tell(&store, &[("Created", "a"), ("Created", "b")]).await;
@@ -89,7 +82,7 @@ pub(crate) async fn the_lag_counts_pending_and_dead_events<S: Everything>(
     assert_eq!(store.lag().await.expect("lag").oldest, Duration::ZERO, "never less than nothing");
 }
 
-pub(crate) async fn undelivered_events_are_listed<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn undelivered_events_are_listed(store: Database, _: TestClock) {
     tell(&store, &[("Created", "a"), ("Updated", "a"), ("Created", "b")]).await;
     let all = store.events(None, 10).await.expect("events");
     assert_eq!(told(&all), [("Created", "a"), ("Updated", "a"), ("Created", "b")]);
@@ -98,7 +91,7 @@ pub(crate) async fn undelivered_events_are_listed<S: Everything>(store: S, _: Te
     assert!(store.events(Some(EventState::Dead), 10).await.expect("events").is_empty());
 }
 
-pub(crate) async fn event_ids_are_never_reused<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn event_ids_are_never_reused(store: Database, _: TestClock) {
     let mut last = 0;
     for _ in 0..3 {
         tell(&store, &[("Created", "a")]).await;
@@ -109,7 +102,7 @@ pub(crate) async fn event_ids_are_never_reused<S: Everything>(store: S, _: TestC
     }
 }
 
-pub(crate) async fn a_reason_may_contain_nul<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn a_reason_may_contain_nul(store: Database, _: TestClock) {
     tell(&store, &[("Created", "a")]).await;
     let id = store.claim(1).await.expect("claim")[0].id;
     store.refused(id, "a\0b", None).await.expect("refused");

@@ -1,15 +1,16 @@
 //! Tests of stored relationships.
 
-use super::Everything;
 use super::world::{TestClock, attach, declaration, insert, new_bundle, new_cloud};
-use counterpart_store::{Change, CopyProgress, DeleteOutcome, Source};
+use counterpart_store::{
+    Change, CopyProgress, Database, DeleteOutcome, RelationshipLog, Relationships, Source, Store,
+};
 use tokio::task::JoinSet;
 
 fn texts(relationships: &[&str]) -> Vec<String> {
     relationships.iter().map(|&text| text.to_owned()).collect()
 }
 
-pub(crate) async fn relationships_are_added_and_deleted<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn relationships_are_added_and_deleted(store: Database, _: TestClock) {
     let [first, second] =
         ["platform:plexsphere#admin@user:ada", "provider_bundle:1#viewer@group:a#member"];
     store.touch(texts(&[second, first])).await.expect("touch");
@@ -20,7 +21,7 @@ pub(crate) async fn relationships_are_added_and_deleted<S: Everything>(store: S,
     store.touch(Vec::new()).await.expect("touch");
 }
 
-pub(crate) async fn relationships_of_one_object_are_deleted<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn relationships_of_one_object_are_deleted(store: Database, _: TestClock) {
     store
         .touch(texts(&[
             "provider_bundle:1#viewer@user:ada",
@@ -38,10 +39,7 @@ pub(crate) async fn relationships_of_one_object_are_deleted<S: Everything>(store
     );
 }
 
-pub(crate) async fn relationships_of_deleted_objects_are_found<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn relationships_of_deleted_objects_are_found(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let kept = insert(&store, new_bundle("kept")).await;
     let cloud = attach(&store, new_cloud("c", Source::Own(declaration("v7")))).await;
@@ -68,8 +66,8 @@ pub(crate) async fn relationships_of_deleted_objects_are_found<S: Everything>(
     assert_eq!(store.revived().await.expect("revived"), [cloud]);
 }
 
-pub(crate) async fn relationships_that_arrive_after_a_deletion_are_found<S: Everything>(
-    store: S,
+pub(crate) async fn relationships_that_arrive_after_a_deletion_are_found(
+    store: Database,
     _: TestClock,
 ) {
     let id = insert(&store, new_bundle("shop")).await.id;
@@ -93,7 +91,7 @@ const BOB: &str = "cloud:1#viewer@user:bob";
 const EVE: &str = "cloud:2#viewer@user:'eve\"\\";
 
 /// The changes after a sequence number, as `+relationship` or `-relationship`.
-async fn logged<S: Everything>(store: &S, after: i64) -> Vec<String> {
+async fn logged(store: &Database, after: i64) -> Vec<String> {
     let changes = store.changes(after, 100).await.expect("changes");
     let head = store.log_state().await.expect("state").head;
     assert_eq!(changes.last().map_or(after, |change| change.sequence), head);
@@ -103,8 +101,8 @@ async fn logged<S: Everything>(store: &S, after: i64) -> Vec<String> {
         .collect()
 }
 
-pub(crate) async fn the_log_has_the_latest_change_of_each_relationship<S: Everything>(
-    store: S,
+pub(crate) async fn the_log_has_the_latest_change_of_each_relationship(
+    store: Database,
     _: TestClock,
 ) {
     store.touch(texts(&[ADA, BOB, ADA])).await.expect("touch");
@@ -122,7 +120,7 @@ pub(crate) async fn the_log_has_the_latest_change_of_each_relationship<S: Everyt
     assert_eq!(store.log_state().await.expect("state").urgent, 0);
 }
 
-pub(crate) async fn only_a_grant_undoes_a_revocation<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn only_a_grant_undoes_a_revocation(store: Database, _: TestClock) {
     store.touch(texts(&[ADA])).await.expect("touch");
     store.revoke(texts(&[BOB, ADA])).await.expect("revoke");
     let revoked = store.log_state().await.expect("state");
@@ -139,7 +137,7 @@ pub(crate) async fn only_a_grant_undoes_a_revocation<S: Everything>(store: S, _:
     assert!(store.log_state().await.expect("state").urgent > revoked.urgent);
 }
 
-pub(crate) async fn an_announcement_outlasts_later_ones<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn an_announcement_outlasts_later_ones(store: Database, _: TestClock) {
     for marker in ["a", "b"] {
         assert!(!store.is_announced(marker).await.expect("read"));
         store.announce(marker).await.expect("announce");
@@ -150,10 +148,7 @@ pub(crate) async fn an_announcement_outlasts_later_ones<S: Everything>(store: S,
     );
 }
 
-pub(crate) async fn the_progress_of_a_copy_needs_the_current_marker<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn the_progress_of_a_copy_needs_the_current_marker(store: Database, _: TestClock) {
     let at = |position, marker: &str| CopyProgress {
         position,
         marker: marker.to_owned(),
@@ -172,8 +167,8 @@ pub(crate) async fn the_progress_of_a_copy_needs_the_current_marker<S: Everythin
     );
 }
 
-pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everything>(
-    store: S,
+pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change(
+    store: Database,
     _: TestClock,
 ) {
     let mut writers = JoinSet::new();
@@ -196,10 +191,7 @@ pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everyth
     }
 }
 
-pub(crate) async fn more_relationships_than_one_statement_takes<S: Everything>(
-    store: S,
-    _: TestClock,
-) {
+pub(crate) async fn more_relationships_than_one_statement_takes(store: Database, _: TestClock) {
     let all: Vec<_> =
         (0..5_001).map(|number| format!("cloud:{number:04}#viewer@user:ada")).collect();
     store.touch(all.clone()).await.expect("touch");

@@ -1,13 +1,12 @@
 //! Tests with a clock that is set forward and back.
 
-use super::Everything;
 use super::world::{
     TestClock, attach, content, declaration, done, insert, move_cloud, new_bundle, new_cloud,
     rename, source_patch, update,
 };
-use counterpart_store::Source;
+use counterpart_store::{Database, Source, Store};
 
-pub(crate) async fn updated_at_never_decreases<S: Everything>(store: S, clock: TestClock) {
+pub(crate) async fn updated_at_never_decreases(store: Database, clock: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let cloud = attach(&store, new_cloud("c", Source::Own(declaration("v7")))).await;
     clock.jump(100);
@@ -26,7 +25,7 @@ pub(crate) async fn updated_at_never_decreases<S: Everything>(store: S, clock: T
     assert!(forth.updated_at > earlier.updated_at);
 }
 
-pub(crate) async fn times_are_returned_as_written<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn times_are_returned_as_written(store: Database, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let read = store.bundle(bundle.id).await.expect("read").expect("there");
     assert_eq!(read.created_at.as_str(), bundle.created_at.as_str());

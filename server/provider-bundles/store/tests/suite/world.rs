@@ -1,10 +1,10 @@
 //! Test data.
 
 use counterpart::Json;
-use counterpart::server::{AuditEntry, AuditOutcome, Caller, EventEntry};
+use counterpart::server::{AuditEntry, AuditOutcome, Caller, EventEntry, Transaction};
 use counterpart_store::{
-    Bundle, BundlePatch, Change, Clock, Cloud, CloudPatch, Content, Declaration, InsertOutcome,
-    NewBundle, NewCloud, Source, Store, StoreError, UpdateOutcome,
+    Bundle, BundlePatch, Change, Clock, Cloud, CloudPatch, Content, Database, Declaration,
+    InsertOutcome, NewBundle, NewCloud, Source, Store, UpdateOutcome,
 };
 use provider_bundles::types::{
     CloudId, CloudProvider, DisplayName, ProviderBundleId, ProviderConfigApiVersion,
@@ -133,7 +133,7 @@ pub(crate) fn source_patch(source: Source) -> CloudPatch {
     CloudPatch { display_name: None, source: Some(source) }
 }
 
-pub(crate) async fn insert<S: Store>(store: &S, new: NewBundle) -> Bundle {
+pub(crate) async fn insert(store: &Database, new: NewBundle) -> Bundle {
     let mut change = store.begin().await.expect("begin");
     let InsertOutcome::Done(bundle) = change.insert_bundle(new).await.expect("insert") else {
         unreachable!("inserted")
@@ -142,7 +142,7 @@ pub(crate) async fn insert<S: Store>(store: &S, new: NewBundle) -> Bundle {
     bundle
 }
 
-pub(crate) async fn attach<S: Store>(store: &S, new: NewCloud) -> Cloud {
+pub(crate) async fn attach(store: &Database, new: NewCloud) -> Cloud {
     let mut change = store.begin().await.expect("begin");
     let InsertOutcome::Done(cloud) = change.insert_cloud(new).await.expect("insert") else {
         unreachable!("inserted")
@@ -151,8 +151,8 @@ pub(crate) async fn attach<S: Store>(store: &S, new: NewCloud) -> Cloud {
     cloud
 }
 
-pub(crate) async fn update<S: Store>(
-    store: &S,
+pub(crate) async fn update(
+    store: &Database,
     bundle: &Bundle,
     patch: BundlePatch,
 ) -> UpdateOutcome<Bundle> {
@@ -164,8 +164,8 @@ pub(crate) async fn update<S: Store>(
     updated
 }
 
-pub(crate) async fn move_cloud<S: Store>(
-    store: &S,
+pub(crate) async fn move_cloud(
+    store: &Database,
     cloud: &Cloud,
     patch: CloudPatch,
 ) -> UpdateOutcome<Cloud> {
@@ -209,14 +209,10 @@ pub(crate) fn event(name: &'static str, aggregate: &str) -> EventEntry {
 }
 
 /// Writes events in one transaction.
-pub(crate) async fn tell<S: Store>(store: &S, events: &[(&'static str, &str)]) {
+pub(crate) async fn tell(store: &Database, events: &[(&'static str, &str)]) {
     let mut change = store.begin().await.expect("begin");
     for (name, aggregate) in events {
-        append(&mut change, event(name, aggregate)).await.expect("append");
+        change.append(None, Some(event(name, aggregate))).await.expect("append");
     }
     change.commit().await.expect("commit");
-}
-
-async fn append<C: Change>(change: &mut C, event: EventEntry) -> Result<(), StoreError> {
-    change.append(None, Some(event)).await
 }

@@ -1,7 +1,7 @@
 //! Relationships files as operators and SpiceDB's tools write them.
 
 use counterpart_provider_bundles_tests::process::{World, bundle, run};
-use counterpart_store::{Relationships, Sqlite};
+use counterpart_store::{Database, Relationships, Sqlite};
 use counterpart_test_support::root;
 
 use super::{BUNDLES, change, read_status, reload};
@@ -37,7 +37,7 @@ async fn ids_without_effect_that_an_earlier_version_stored_can_be_deleted() {
         "cloud:shared#viewer@user:eve",
         "cloud:0198C2F4-7A10-7C3E-9B2A-4F1D2E3C5A60#viewer@user:eve",
     ];
-    let store = Sqlite::open(world.file("bundles.db")).await.unwrap();
+    let store = Database::from(Sqlite::open(world.file("bundles.db")).await.unwrap());
     store.touch(stored.map(str::to_owned).to_vec()).await.unwrap();
     store.close().await;
     change(&world, "delete", &stored.join("\n"));

@@ -14,22 +14,27 @@ use super::slow_log::SlowLog;
 use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
 
 /// What a restore, a test installation or a promoted standby begins with.
-async fn backup(backends: &Backends, name: &str) -> Sqlite {
+async fn backup(backends: &Backends, name: &str) -> Database {
     let path = backends.folder.path().join(name);
-    backends.store.backup(&path).await.unwrap();
-    Sqlite::open(&path).await.unwrap()
+    engine(&backends.store).backup(&path).await.unwrap();
+    Sqlite::open(&path).await.unwrap().into()
 }
 
-async fn assert_behind(replica: &SpiceDb<Sqlite>) {
+fn engine(store: &Database) -> &Sqlite {
+    let Database::Sqlite(sqlite) = store else { unreachable!("{store:?}") };
+    sqlite
+}
+
+async fn assert_behind(replica: &SpiceDb<Database>) {
     assert!(replica.probe().await.unwrap_err().is_behind());
     let decision = replica.check(&ada(), &cloud(0), "observe").await;
     assert_eq!(decision, Err(CheckError::Unavailable(Error::BEHIND.to_owned())));
 }
 
 /// Like the operator's command, it has a client of its own.
-async fn take_over(options: &Options, store: &Sqlite, agreed: &Comparison) -> Result<(), Error> {
+async fn take_over(options: &Options, store: &Database, agreed: &Comparison) -> Result<(), Error> {
     let operator = Actor { subject: "operator:grace".to_owned(), operation: "TakeOverSpiceDb" };
-    let command = SpiceDb::new(options, Database::from(store.clone()), schema())?;
+    let command = SpiceDb::new(options, store.clone(), schema())?;
     command.take_over(agreed, &operator).await
 }
 
@@ -199,7 +204,8 @@ async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
 #[tokio::test]
 async fn the_spicedb_of_another_installation_is_not_taken_over() {
     let Some(mut backends) = Backends::start().await else { return };
-    let store = Sqlite::open(backends.folder.path().join("other.db")).await.unwrap();
+    let store =
+        Database::from(Sqlite::open(backends.folder.path().join("other.db")).await.unwrap());
     let options = backends.options().installation("other");
     let other = SpiceDb::new(&options, store.clone(), schema()).unwrap();
     let agreed = other.compare().await.unwrap();
@@ -221,8 +227,8 @@ async fn the_spicedb_of_another_installation_is_not_taken_over() {
 }
 
 /// Stops a take-over after its first write to SpiceDB, since a reader cannot commit audit rows.
-async fn interrupt_take_over(backends: &Backends, store: &Sqlite) -> Comparison {
-    let reader = Sqlite::open_to_read(store.path()).await.unwrap();
+async fn interrupt_take_over(backends: &Backends, store: &Database) -> Comparison {
+    let reader = Sqlite::open_to_read(engine(store).path()).await.unwrap().into();
     let client = SpiceDb::new(&backends.options(), store.clone(), schema()).unwrap();
     take_over(&backends.options(), &reader, &client.compare().await.unwrap()).await.unwrap_err();
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use counterpart_provider_bundles_tests::spicedb::server::Server;
 use counterpart_relationships::{Checker, Decision, Object, Relationship, Schema, Subject};
 use counterpart_spicedb::{Error, Options, SpiceDb};
-use counterpart_store::{RelationshipLog, Sqlite};
+use counterpart_store::{Database, RelationshipLog, Sqlite};
 use counterpart_test_support::components::component;
 use counterpart_test_support::spicedb::KEY;
 use counterpart_test_support::wait::PATIENCE;
@@ -22,7 +22,7 @@ const SCHEMA: &str = include_str!("../../../../../contracts/provider-bundles/aut
 
 struct Backends {
     server: Server,
-    store: Sqlite,
+    store: Database,
     folder: TempDir,
 }
 
@@ -36,7 +36,7 @@ impl Backends {
         std::fs::write(folder.path().join("token"), KEY).unwrap();
         Self {
             server,
-            store: Sqlite::open(folder.path().join("bundles.db")).await.unwrap(),
+            store: Sqlite::open(folder.path().join("bundles.db")).await.unwrap().into(),
             folder,
         }
     }
@@ -52,7 +52,7 @@ impl Backends {
     }
 
     /// The client of one more replica.
-    async fn replica(&self) -> SpiceDb<Sqlite> {
+    async fn replica(&self) -> SpiceDb<Database> {
         self.connect(self.store.clone()).await.unwrap()
     }
 }

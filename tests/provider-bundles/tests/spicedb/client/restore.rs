@@ -4,7 +4,7 @@ use std::process::Command;
 
 use counterpart_relationships::Writer;
 use counterpart_spicedb::{Options, SpiceDb};
-use counterpart_store::Sqlite;
+use counterpart_store::{Database, Sqlite};
 use counterpart_test_support::components::soak_component;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::spicedb::{KEY, SpiceDb as Server};
@@ -29,7 +29,7 @@ async fn the_error_names_the_command_that_repairs_a_restored_spicedb() {
     let directory = tempfile::tempdir().unwrap();
     let token = directory.path().join("token");
     std::fs::write(&token, KEY).unwrap();
-    let store = Sqlite::open(directory.path().join("bundles.db")).await.unwrap();
+    let store = Database::from(Sqlite::open(directory.path().join("bundles.db")).await.unwrap());
 
     let server = Server::start_on_postgres(&program, &datastore_url(&original), &[]);
     let options = Options::new(&format!("http://{}", server.address()), token.clone()).unwrap();

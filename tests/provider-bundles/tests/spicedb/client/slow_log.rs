@@ -4,13 +4,14 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use counterpart_store::{
-    CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships, Sqlite, StoreError,
+    CopyProgress, Database, LogState, RelationshipChange, RelationshipLog, Relationships,
+    StoreError,
 };
 use tokio::sync::Notify;
 
 #[derive(Clone)]
 pub(super) struct SlowLog {
-    store: Sqlite,
+    store: Database,
     pub(super) control: Arc<Control>,
 }
 
@@ -38,7 +39,7 @@ impl Control {
 }
 
 impl SlowLog {
-    pub(super) fn new(store: &Sqlite) -> Self {
+    pub(super) fn new(store: &Database) -> Self {
         Self { store: store.clone(), control: Arc::default() }
     }
 }

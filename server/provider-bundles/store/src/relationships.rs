@@ -35,20 +35,6 @@ pub trait Relationships: Clone + Send + Sync + 'static {
 /// The latest change of each relationship, numbered in the order of the commits. A copy of the
 /// relationships stays current by applying the changes after the last one that it has seen.
 pub trait RelationshipLog: Relationships {
-    /// Deletes relationships, and keeps [`touch`](Relationships::touch) from adding them again.
-    /// Each is an urgent change, even if it was absent.
-    fn revoke(
-        &self,
-        relationships: Vec<String>,
-    ) -> impl Future<Output = Result<(), StoreError>> + Send;
-
-    /// Adds relationships, and returns those that had been revoked. Each is an urgent change, even
-    /// if it was present.
-    fn grant(
-        &self,
-        relationships: Vec<String>,
-    ) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
-
     /// All revoked relationships, sorted.
     fn revoked(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
 
@@ -71,16 +57,9 @@ pub trait RelationshipLog: Relationships {
 
     /// Commits the marker of a write before the external checker gets it. It is kept for at least
     /// 30 days.
-    ///
-    /// The default keeps nothing, so a write that is not recorded afterwards looks like that of
-    /// another database.
-    fn announce(&self, _marker: &str) -> impl Future<Output = Result<(), StoreError>> + Send {
-        std::future::ready(Ok(()))
-    }
+    fn announce(&self, marker: &str) -> impl Future<Output = Result<(), StoreError>> + Send;
 
-    fn is_announced(&self, _marker: &str) -> impl Future<Output = Result<bool, StoreError>> + Send {
-        std::future::ready(Ok(false))
-    }
+    fn is_announced(&self, marker: &str) -> impl Future<Output = Result<bool, StoreError>> + Send;
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -121,9 +100,10 @@ pub enum AccessChange<'a> {
     /// previous file's other lines, whoever else has granted them. That's urgent, but no
     /// revocation, so a later file can grant them again. An empty list changes nothing.
     LoadFile(&'a [String]),
-    /// Like [`RelationshipLog::grant`].
+    /// Adds relationships, even revoked ones. Each is an urgent change, even if it was present.
     Grant(&'a [String]),
-    /// Like [`RelationshipLog::revoke`].
+    /// Deletes relationships, and keeps [`Relationships::touch`] from adding them again. Each is an
+    /// urgent change, even if it was absent.
     Revoke(&'a [String]),
     /// Revokes the stored relationships of a subject, and the `pending` ones that events are going
     /// to add. The subject `group:board` includes `group:board#member`.

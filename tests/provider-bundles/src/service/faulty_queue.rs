@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use counterpart_store::{
-    CopyProgress, Event, EventState, Lag, LogState, Outbox, RelationshipChange, RelationshipLog,
-    Relationships, StoreError,
-};
+use counterpart_store::{Event, EventState, Lag, Outbox, Relationships, StoreError};
 
 use crate::service::faulty::{Fault, Faulty};
 
@@ -64,35 +61,5 @@ impl<S: Relationships> Relationships for Faulty<S> {
 
     async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
         self.inner().revived().await
-    }
-}
-
-impl<S: RelationshipLog> RelationshipLog for Faulty<S> {
-    async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
-        self.inner().revoke(relationships).await
-    }
-
-    async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
-        self.inner().grant(relationships).await
-    }
-
-    async fn revoked(&self) -> Result<Vec<String>, StoreError> {
-        self.inner().revoked().await
-    }
-
-    async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
-        self.inner().changes(after, limit).await
-    }
-
-    async fn log_state(&self) -> Result<LogState, StoreError> {
-        self.inner().log_state().await
-    }
-
-    async fn record_copy(
-        &self,
-        expected_marker: &str,
-        progress: &CopyProgress,
-    ) -> Result<bool, StoreError> {
-        self.inner().record_copy(expected_marker, progress).await
     }
 }

@@ -296,25 +296,6 @@ impl Relationships for Database {
 }
 
 impl RelationshipLog for Database {
-    async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
-        let query = async {
-            let mut session = self.write(Background).await?;
-            relationships::revoke(&mut session, &relationships).await?;
-            session.commit().await
-        };
-        query.instrument(self.span("revoke_relationships")).await
-    }
-
-    async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
-        let query = async {
-            let mut session = self.write(Background).await?;
-            let restored = relationships::grant(&mut session, &relationships).await?;
-            session.commit().await?;
-            Ok(restored)
-        };
-        query.instrument(self.span("grant_relationships")).await
-    }
-
     async fn revoked(&self) -> Result<Vec<String>, StoreError> {
         let query = async { relationships::revoked(&mut self.read(Background).await?).await };
         query.instrument(self.span("list_revoked_relationships")).await

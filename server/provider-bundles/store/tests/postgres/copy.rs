@@ -2,10 +2,11 @@
 
 use crate::pooler::Pooler;
 use crate::server::{TestDatabase, engine};
+use crate::suite::administration;
 use crate::suite::world::{entry, insert, largest, name, new_bundle, tell};
 use counterpart_store::{
-    AuditLog, Change, CopyError, CopyProgress, CopyReport, Database, NewBundle, OpenError, Outbox,
-    RelationshipLog, Relationships, ServerRole, Sqlite, Store, Verdict, copy,
+    AccessChange, AuditLog, Change, CopyError, CopyProgress, CopyReport, Database, NewBundle,
+    OpenError, Outbox, RelationshipLog, Relationships, ServerRole, Sqlite, Store, Verdict, copy,
 };
 use counterpart_test_support::wait::PATIENCE;
 use sqlx::{ConnectOptions, Connection};
@@ -108,7 +109,11 @@ async fn a_current_file_is_copied_in_batches_through_a_pooler() {
     let mut change = source.begin().await.unwrap();
     change.delete_bundle(gone).await.unwrap();
     change.commit().await.unwrap();
-    source.revoke(vec!["platform:plexsphere#admin@user:eve".to_owned()]).await.unwrap();
+    administration::change(
+        &source,
+        AccessChange::Revoke(&["platform:plexsphere#admin@user:eve".to_owned()]),
+    )
+    .await;
     source
         .record_copy(
             "",

@@ -1,12 +1,13 @@
 //! Round trips per operation, and rows that the server reads.
 
 use crate::server::TestDatabase;
+use crate::suite::administration;
 use crate::suite::world::{
     attach, content, entry, event, insert, new_bundle, new_cloud, slug, tell, update,
 };
 use counterpart::server::Transaction;
 use counterpart_store::{
-    AuditLog, Change, Database, Outbox, RelationshipLog, Relationships, Source, Store,
+    AccessChange, AuditLog, Change, Database, Outbox, RelationshipLog, Relationships, Source, Store,
 };
 use counterpart_test_support::wait::eventually;
 
@@ -51,8 +52,8 @@ async fn work(store: &Database, name: &str) {
     let grant = vec![format!("cloud:{}#viewer@user:ada", cloud.id.get())];
     store.touch(grant.clone()).await.unwrap();
     store.delete(grant.clone()).await.unwrap();
-    store.revoke(grant.clone()).await.unwrap();
-    store.grant(grant).await.unwrap();
+    administration::change(store, AccessChange::Revoke(&grant)).await;
+    administration::change(store, AccessChange::Grant(&grant)).await;
     store.changes(2000, 5).await.unwrap();
     let mut change = store.begin().await.unwrap();
     change.delete_cloud(cloud.id).await.unwrap();

@@ -25,7 +25,7 @@ async fn a_command_writes_next_to_a_server() {
     let server = open_file(&path).await;
     server.touch(admin.clone()).await.expect("touch");
     let command = Database::from(Sqlite::open_shared(&path).await.expect("open"));
-    command.revoke(admin.clone()).await.expect("revoke");
+    command.change_access(AccessChange::Revoke(&admin), &actor()).await.expect("revoke");
     command.close().await;
     server.touch(admin).await.expect("touch");
     assert!(server.load().await.expect("load").is_empty());

@@ -13,7 +13,7 @@ fn viewers(subjects: &[&str]) -> Vec<String> {
     subjects.iter().map(|subject| format!("cloud:1#viewer@{subject}")).collect()
 }
 
-async fn change(store: &Database, change: AccessChange<'_>) -> Vec<String> {
+pub(crate) async fn change(store: &Database, change: AccessChange<'_>) -> Vec<String> {
     store.change_access(change, &actor()).await.expect("a change").changed
 }
 

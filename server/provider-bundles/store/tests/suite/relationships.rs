@@ -1,8 +1,10 @@
 //! Tests of stored relationships.
 
+use super::administration::{actor, change};
 use super::world::{TestClock, attach, declaration, insert, new_bundle, new_cloud};
 use counterpart_store::{
-    Change, CopyProgress, Database, DeleteOutcome, RelationshipLog, Relationships, Source, Store,
+    AccessChange, Change, CopyProgress, Database, DeleteOutcome, RelationshipLog, Relationships,
+    Source, Store,
 };
 use tokio::task::JoinSet;
 
@@ -122,7 +124,7 @@ pub(crate) async fn the_log_has_the_latest_change_of_each_relationship(
 
 pub(crate) async fn only_a_grant_undoes_a_revocation(store: Database, _: TestClock) {
     store.touch(texts(&[ADA])).await.expect("touch");
-    store.revoke(texts(&[BOB, ADA])).await.expect("revoke");
+    change(&store, AccessChange::Revoke(&texts(&[BOB, ADA]))).await;
     let revoked = store.log_state().await.expect("state");
     assert_eq!(revoked.urgent, revoked.head);
     store.delete(texts(&[ADA])).await.expect("delete");
@@ -130,7 +132,8 @@ pub(crate) async fn only_a_grant_undoes_a_revocation(store: Database, _: TestClo
     store.touch(texts(&[ADA, BOB])).await.expect("touch");
     assert!(store.load().await.expect("load").is_empty());
     assert_eq!(store.revoked().await.expect("revoked"), [ADA, BOB]);
-    assert_eq!(store.grant(texts(&[ADA, EVE])).await.expect("grant"), [ADA]);
+    let report = store.change_access(AccessChange::Grant(&texts(&[ADA, EVE])), &actor()).await;
+    assert_eq!(report.expect("grant").restored, [ADA]);
     assert_eq!(logged(&store, revoked.head).await, [format!("+{ADA}"), format!("+{EVE}")]);
     assert_eq!(store.load().await.expect("load"), [ADA, EVE]);
     assert_eq!(store.revoked().await.expect("revoked"), [BOB]);

@@ -7,11 +7,11 @@ use counterpart_provider_bundles_tests::spicedb::plain::Answer;
 use counterpart_provider_bundles_tests::spicedb::server::Question;
 use counterpart_relationships::{CheckError, Checker, Decision, Writer};
 use counterpart_spicedb::{Comparison, Error, Options, SpiceDb};
-use counterpart_store::{Actor, CopyProgress, Database, RelationshipLog, Relationships, Sqlite};
+use counterpart_store::{CopyProgress, Database, RelationshipLog, Relationships, Sqlite};
 
 use super::copy::is_stored;
 use super::slow_log::SlowLog;
-use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
+use super::{Backends, ada, cloud, grant, observes, operator, parsed, schema, viewer};
 
 /// What a restore, a test installation or a promoted standby begins with.
 async fn backup(backends: &Backends, name: &str) -> Database {
@@ -33,9 +33,8 @@ async fn assert_behind(replica: &SpiceDb<Database>) {
 
 /// Like the operator's command, it has a client of its own.
 async fn take_over(options: &Options, store: &Database, agreed: &Comparison) -> Result<(), Error> {
-    let operator = Actor { subject: "operator:grace".to_owned(), operation: "TakeOverSpiceDb" };
     let command = SpiceDb::new(options, store.clone(), schema())?;
-    command.take_over(agreed, &operator).await
+    command.take_over(agreed, &operator()).await
 }
 
 fn stored(object: &str, name: &str, subject: &str) -> Question {
@@ -62,7 +61,7 @@ async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
     original.touch(parsed([viewer(1)])).await.unwrap();
 
     // Both databases now have the same number of changes.
-    restored.grant(vec![viewer(2)]).await.unwrap();
+    grant(&restored, viewer(2)).await;
     let replica = backends.connect(restored.clone()).await.unwrap();
     assert_behind(&replica).await;
     assert!(replica.touch(parsed([viewer(2)])).await.is_err());
@@ -135,7 +134,7 @@ async fn a_standby_with_only_the_announcement_goes_on() {
     // acknowledged.
     log.control.fail_from.store(0, Ordering::SeqCst);
     log.control.fail_announcements.store(true, Ordering::SeqCst);
-    backends.store.grant(vec![viewer(2)]).await.unwrap();
+    grant(&backends.store, viewer(2)).await;
     assert!(primary.check(&ada(), &cloud(2), "observe").await.is_err());
     assert!(!is_stored(&mut backends.server, 2).await);
 

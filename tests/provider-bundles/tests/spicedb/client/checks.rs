@@ -11,7 +11,7 @@ use counterpart_test_support::components::component;
 use counterpart_test_support::spicedb;
 use tokio::task::JoinSet;
 
-use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
+use super::{Backends, ada, cloud, observes, parsed, revoke, schema, viewer};
 
 const CYCLE: [&str; 3] = [
     "cloud:deep#viewer@group:a#member",
@@ -127,7 +127,7 @@ async fn another_replica_sees_each_change_at_once() {
         assert!(!observes(&second, id).await);
         first.touch(parsed([viewer(id)])).await.unwrap();
         assert!(observes(&second, id).await);
-        backends.store.revoke(vec![viewer(id)]).await.unwrap();
+        revoke(&backends.store, viewer(id)).await;
         assert!(!observes(&second, id).await && !observes(&first, id).await);
     }
 }

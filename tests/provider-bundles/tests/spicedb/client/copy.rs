@@ -7,7 +7,7 @@ use counterpart_provider_bundles_tests::spicedb::plain::Answer;
 use counterpart_provider_bundles_tests::spicedb::server::{Question, Server};
 use counterpart_relationships::{Checker, Decision, Writer};
 use counterpart_spicedb::SpiceDb;
-use counterpart_store::{RelationshipLog, Relationships};
+use counterpart_store::Relationships;
 use counterpart_test_support::components::component;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::spicedb;
@@ -15,7 +15,7 @@ use counterpart_test_support::wait::eventually;
 use tokio::task::JoinSet;
 
 use super::slow_log::SlowLog;
-use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
+use super::{Backends, ada, cloud, observes, parsed, revoke, schema, viewer};
 
 /// Asks SpiceDB itself for its newest state.
 pub(super) async fn is_stored(server: &mut Server, id: usize) -> bool {
@@ -55,13 +55,13 @@ async fn one_invalid_relationship_rejects_the_whole_write() {
 async fn an_interrupted_move_continues_without_what_was_revoked() {
     let Some(mut backends) = Backends::start().await else { return };
     backends.store.touch((0..2500).map(viewer).collect()).await.unwrap();
-    backends.store.revoke(vec![viewer(1)]).await.unwrap();
+    revoke(&backends.store, viewer(1)).await;
     let failing = SlowLog::new(&backends.store);
     failing.control.fail_from.store(1500, Ordering::SeqCst);
     assert!(backends.connect(failing).await.is_err());
     assert!(is_stored(&mut backends.server, 0).await && !is_stored(&mut backends.server, 1).await);
 
-    backends.store.revoke(vec![viewer(0)]).await.unwrap();
+    revoke(&backends.store, viewer(0)).await;
     let log = SlowLog::new(&backends.store);
     let replica = backends.connect(log.clone()).await.unwrap();
     assert_eq!(
@@ -85,13 +85,13 @@ async fn a_late_write_does_not_undo_a_revocation() {
     // The second write comes after one that was refused.
     for id in 0..2 {
         log.control.stall.store(true, Ordering::SeqCst);
-        let revoke = async {
+        let revocation = async {
             log.control.stalled.notified().await;
-            backends.store.revoke(vec![viewer(id)]).await.unwrap();
+            revoke(&backends.store, viewer(id)).await;
             assert!(!observes(&other, id).await);
             log.control.resume.notify_one();
         };
-        let (written, ()) = tokio::join!(slow.touch(parsed([viewer(id)])), revoke);
+        let (written, ()) = tokio::join!(slow.touch(parsed([viewer(id)])), revocation);
         assert_eq!(written, Ok(()));
         assert!(!is_stored(&mut backends.server, id).await);
     }
@@ -155,7 +155,7 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
                 replica.touch(parsed([viewer(id)])).await.unwrap();
                 assert!(observes(&replica, id).await);
                 if id % 2 == 1 {
-                    store.revoke(vec![viewer(id)]).await.unwrap();
+                    revoke(&store, viewer(id)).await;
                     assert!(!observes(&replica, id).await);
                 }
             }

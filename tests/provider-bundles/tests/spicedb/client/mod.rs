@@ -12,7 +12,7 @@ use std::sync::Arc;
 use counterpart_provider_bundles_tests::spicedb::server::Server;
 use counterpart_relationships::{Checker, Decision, Object, Relationship, Schema, Subject};
 use counterpart_spicedb::{Error, Options, SpiceDb};
-use counterpart_store::{Database, RelationshipLog, Sqlite};
+use counterpart_store::{AccessChange, Actor, Database, RelationshipLog, Sqlite};
 use counterpart_test_support::components::component;
 use counterpart_test_support::spicedb::KEY;
 use counterpart_test_support::wait::PATIENCE;
@@ -86,6 +86,18 @@ fn cloud(id: impl std::fmt::Display) -> Object {
 /// Lets Ada observe a Cloud.
 fn viewer(id: impl std::fmt::Display) -> String {
     format!("cloud:{id}#viewer@user:ada")
+}
+
+fn operator() -> Actor {
+    Actor { subject: "operator:grace".to_owned(), operation: "Test" }
+}
+
+async fn grant(store: &Database, relationship: String) {
+    store.change_access(AccessChange::Grant(&[relationship]), &operator()).await.unwrap();
+}
+
+async fn revoke(store: &Database, relationship: String) {
+    store.change_access(AccessChange::Revoke(&[relationship]), &operator()).await.unwrap();
 }
 
 fn parsed(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<Relationship> {

@@ -76,14 +76,6 @@ impl RelationshipLog for SlowLog {
         self.store.is_announced(marker).await
     }
 
-    async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
-        self.store.revoke(relationships).await
-    }
-
-    async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
-        self.store.grant(relationships).await
-    }
-
     async fn revoked(&self) -> Result<Vec<String>, StoreError> {
         self.store.revoked().await
     }

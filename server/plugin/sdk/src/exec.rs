@@ -16,11 +16,42 @@ use crate::{Interrupted, Outcome, Receiver};
 /// Largest piece of output that is sent as one event.
 const CHUNK: usize = 16 << 10;
 
-/// Passes the host's input and signals to a process, and sends its output as events, until the
-/// process has ended. Only piped streams are connected, and there's no terminal.
+/// Passes the host's input and signals to a process, and sends its output as events.
 ///
-/// This function never kills the process. To stop at a cancellation, select between it and
-/// [`Call::cancelled`](crate::Call::cancelled).
+/// Only piped streams are connected, and there's no terminal. Signals only reach the process, not
+/// its group, and the end of the input closes stdin.
+///
+/// This returns once the process has ended and its output is closed, so a background job that keeps
+/// the output open delays it. A process that a signal has ended has the exit code -1.
+///
+/// An error or a dropped future leaves the process running, unless it has `kill_on_drop`:
+///
+/// ```
+/// use std::process::Stdio;
+///
+/// use counterpart_plugin_sdk::events::ExecEventSender;
+/// use counterpart_plugin_sdk::operations::ExecError;
+/// use counterpart_plugin_sdk::types::{ExecDone, ExecInput};
+/// use counterpart_plugin_sdk::{Call, Interrupted, Receiver, exec};
+///
+/// async fn run_cat(
+///     call: Call,
+///     input: Receiver<ExecInput>,
+///     events: ExecEventSender,
+/// ) -> Result<ExecDone, ExecError> {
+///     let mut command = tokio::process::Command::new("cat");
+///     command.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true);
+///     let mut child = command.spawn().expect("`cat` is installed");
+///     tokio::select! {
+///         done = exec::relay(&mut child, input, &events) => done,
+///         () = call.cancelled() => Err(Interrupted::Cancelled.into()),
+///     }
+/// }
+/// ```
+///
+/// # Errors
+///
+/// Fails if the host has gone, or if waiting for the process fails.
 pub async fn relay(
     child: &mut Child,
     input: Receiver<ExecInput>,
@@ -61,7 +92,6 @@ async fn send(
 ) -> Result<(), Interrupted> {
     let Some(mut stream) = stream else { return Ok(()) };
     let mut buffer = vec![0; CHUNK];
-    // The stream fails when the process has ended.
     while let Ok(length @ 1..) = stream.read(&mut buffer).await {
         let piece = buffer[..length].to_vec();
         match output {

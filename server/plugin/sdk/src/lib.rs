@@ -31,7 +31,7 @@
 //! | [`preview`] | names vanished resources, and binds a saved plan to further inputs |
 //! | [`extensions`] | tells what a host asks for beyond the contract |
 //! | [`output`] | builds the outputs of a stack |
-//! | [`exec`] | connects a local process to the `exec` operation |
+//! | `exec` | connects a local process to the `exec` operation, with the feature of that name |
 //! | [`deploy`] | runs the phases of a deployment, if the provider has any |
 //!
 //! The modules [`types`], [`operations`], [`problem`] and [`events`] are generated from the
@@ -74,6 +74,7 @@ mod checkpoint;
 mod connection;
 pub mod deploy;
 pub mod event;
+#[cfg(feature = "exec")]
 pub mod exec;
 pub mod extensions;
 mod listener;

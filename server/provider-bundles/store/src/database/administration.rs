@@ -60,7 +60,7 @@ impl Database {
     /// of them.
     pub async fn delete_archived_rows(&self) -> Result<(), StoreError> {
         loop {
-            let mut session = self.write_singly().await?;
+            let mut session = self.write_autocommit().await?;
             let deleted = anchors::delete_some_rows(&mut session).await?;
             session.commit().await?;
             if deleted == 0 {

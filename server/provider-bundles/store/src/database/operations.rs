@@ -314,7 +314,7 @@ impl RelationshipLog for Database {
 
     async fn announce(&self, marker: &str) -> Result<(), StoreError> {
         let query = async {
-            let mut session = self.write_singly().await?;
+            let mut session = self.write_autocommit().await?;
             announcements::insert(&mut session, marker).await?;
             session.commit().await
         };
@@ -332,7 +332,7 @@ impl RelationshipLog for Database {
         progress: &CopyProgress,
     ) -> Result<bool, StoreError> {
         let query = async {
-            let mut session = self.write_singly().await?;
+            let mut session = self.write_autocommit().await?;
             let is_recorded =
                 relationships::record_copy(&mut session, expected_marker, progress).await?;
             session.commit().await?;

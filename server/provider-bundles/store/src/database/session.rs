@@ -51,7 +51,7 @@ impl Database {
 
     /// For background statements that needn't commit together, which saves PostgreSQL two round
     /// trips. SQLite only writes in transactions, so the caller still has to commit.
-    pub(super) async fn write_singly(&self) -> Result<AnySession<'_>, StoreError> {
+    pub(super) async fn write_autocommit(&self) -> Result<AnySession<'_>, StoreError> {
         match self {
             Self::Sqlite(sqlite) => sqlite.transaction().await.map(AnySession::SqliteTransaction),
             Self::Postgres(postgres) => {
@@ -62,6 +62,7 @@ impl Database {
 }
 
 impl AnySession<'_> {
+    /// Ends a transaction. Outside of one, each statement has already committed.
     pub(super) async fn commit(self) -> Result<(), StoreError> {
         match self {
             Self::SqliteReader(_) | Self::Postgres(_) => Ok(()),

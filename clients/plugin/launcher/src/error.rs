@@ -26,87 +26,72 @@ pub struct ProviderError {
     pub log: Vec<String>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum Reason {
-    LockFile {
-        path: PathBuf,
-        problem: String,
-    },
-    TrustRoot {
-        path: PathBuf,
-        problem: String,
-    },
+    #[error("lock file `{path}`: {problem}")]
+    LockFile { path: PathBuf, problem: String },
+    #[error("trust root `{path}`: {problem}")]
+    TrustRoot { path: PathBuf, problem: String },
     /// The ID cannot be the ID of a provider.
+    #[error("{0}")]
     InvalidId(&'static str),
-    NotInstalled {
-        lock_file: PathBuf,
-    },
+    #[error(
+        "it is not installed (no entry in `{lock_file}`); you need a release that supports version \
+         {PROTOCOL_VERSION}.x of the provider protocol"
+    )]
+    NotInstalled { lock_file: PathBuf },
     /// The lock file has digests for other platforms only.
-    WrongPlatform {
-        offered: Vec<String>,
-        required: String,
-    },
+    #[error("it is installed for {}, but this platform is {required}", .offered.join(", "))]
+    WrongPlatform { offered: Vec<String>, required: String },
     /// A file cannot be read or written, or others can change it.
-    File {
-        path: PathBuf,
-        problem: String,
-    },
-    WrongDigest {
-        offered: Digest,
-        required: Digest,
-    },
+    #[error("`{path}` cannot be used: {problem}")]
+    File { path: PathBuf, problem: String },
+    #[error("the executable's SHA-256 digest is {offered}, but the lock file requires {required}")]
+    WrongDigest { offered: Digest, required: Digest },
     /// The bundle does not prove that the required signer has signed the executable.
-    Untrusted {
-        bundle: PathBuf,
-        required: Signer,
-        problem: String,
-    },
+    #[error("`{bundle}` is not a valid signature by {required}: {problem}")]
+    Untrusted { bundle: PathBuf, required: Signer, problem: String },
     /// The verification did not end.
+    #[error("the verification was interrupted: {0}")]
     Interrupted(String),
     /// The operating system cannot start the executable.
+    #[error("failed to start the executable: {0}")]
     NotStarted(io::Error),
+    #[error("{0}")]
     Handshake(InvalidHandshake),
     /// The provider chose a version of the plugin interface that it was not offered.
-    WrongInterface {
-        offered: u32,
-        required: u32,
-    },
+    #[error("it uses version {offered} of the plugin interface, but {required} is required")]
+    WrongInterface { offered: u32, required: u32 },
     /// The provider does not encrypt its connection.
+    #[error("it offers an unencrypted connection, but TLS is required")]
     NoCertificate,
     /// One side has rejected the certificate of the other.
+    #[error("the TLS handshake failed: {0}")]
     Tls(String),
     /// The provider cannot be reached at the address that it has printed, or it closed the
     /// connection.
+    #[error("the connection failed: {0}")]
     Connection(String),
     /// The provider reports that it does not serve requests.
+    #[error("it is not ready: {0}")]
     Unhealthy(String),
     /// The response to `Describe` is an error.
+    #[error("it failed to describe itself: {0}")]
     NotDescribed(String),
-    WrongProtocol {
-        offered: String,
-        required: u32,
-    },
+    #[error("it uses version {offered} of the provider protocol, but {required}.x is required")]
+    WrongProtocol { offered: String, required: u32 },
     /// The provider lacks an operation or has another major version of it.
-    WrongOperation {
-        operation: &'static str,
-        offered: Option<u32>,
-        required: u32,
-    },
+    #[error("{}", describe_wrong_operation(.operation, *.offered, *.required))]
+    WrongOperation { operation: &'static str, offered: Option<u32>, required: u32 },
     /// The provider describes itself as another one than the lock file names.
-    WrongRelease {
-        offered: String,
-        required: String,
-    },
+    #[error("it identifies itself as {offered}, but the lock file requires {required}")]
+    WrongRelease { offered: String, required: String },
     /// A step of the start took too long.
-    TimedOut {
-        step: &'static str,
-        limit: Duration,
-    },
+    #[error("it did not {step} within {limit:?}")]
+    TimedOut { step: &'static str, limit: Duration },
     /// The process ended during an operation or, without one, during the start.
-    Ended {
-        operation: Option<&'static str>,
-        status: ExitStatus,
-    },
+    #[error("its process exited during {}: {status}", .operation.unwrap_or("startup"))]
+    Ended { operation: Option<&'static str>, status: ExitStatus },
 }
 
 impl Reason {
@@ -151,94 +136,6 @@ impl Reason {
     }
 }
 
-impl fmt::Display for Reason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::LockFile { path, problem } => {
-                write!(f, "lock file `{}`: {problem}", path.display())
-            }
-            Self::TrustRoot { path, problem } => {
-                write!(f, "trust root `{}`: {problem}", path.display())
-            }
-            Self::InvalidId(problem) => f.write_str(problem),
-            Self::NotInstalled { lock_file } => {
-                let path = lock_file.display();
-                write!(f, "it is not installed (no entry in `{path}`)")?;
-                write!(
-                    f,
-                    "; you need a release that supports version {PROTOCOL_VERSION}.x of the \
-                     provider protocol"
-                )
-            }
-            Self::WrongPlatform { offered, required } => {
-                let offered = offered.join(", ");
-                write!(f, "it is installed for {offered}, but this platform is {required}")
-            }
-            Self::File { path, problem } => {
-                write!(f, "`{}` cannot be used: {problem}", path.display())
-            }
-            Self::WrongDigest { offered, required } => {
-                write!(
-                    f,
-                    "the executable's SHA-256 digest is {offered}, but the lock file requires \
-                     {required}"
-                )
-            }
-            Self::Untrusted { bundle, required, problem } => {
-                let bundle = bundle.display();
-                write!(f, "`{bundle}` is not a valid signature by {required}: {problem}")
-            }
-            Self::Interrupted(problem) => write!(f, "the verification was interrupted: {problem}"),
-            Self::NotStarted(error) => write!(f, "failed to start the executable: {error}"),
-            Self::Handshake(problem) => problem.fmt(f),
-            Self::WrongInterface { offered, required } => {
-                write!(
-                    f,
-                    "it uses version {offered} of the plugin interface, but {required} is required"
-                )
-            }
-            Self::NoCertificate => {
-                f.write_str("it offers an unencrypted connection, but TLS is required")
-            }
-            Self::Tls(problem) => write!(f, "the TLS handshake failed: {problem}"),
-            Self::Connection(problem) => write!(f, "the connection failed: {problem}"),
-            Self::Unhealthy(problem) => write!(f, "it is not ready: {problem}"),
-            Self::NotDescribed(problem) => write!(f, "it failed to describe itself: {problem}"),
-            Self::WrongProtocol { offered, required } => {
-                write!(
-                    f,
-                    "it uses version {offered} of the provider protocol, but {required}.x is \
-                     required"
-                )
-            }
-            Self::WrongOperation { operation, offered: None, required } => {
-                write!(
-                    f,
-                    "it doesn't support the `{operation}` operation, which is required in version \
-                     {required}.x"
-                )
-            }
-            Self::WrongOperation { operation, offered: Some(offered), required } => {
-                write!(
-                    f,
-                    "it supports version {offered}.x of the `{operation}` operation, but \
-                     {required}.x is required"
-                )
-            }
-            Self::WrongRelease { offered, required } => {
-                write!(
-                    f,
-                    "it identifies itself as {offered}, but the lock file requires {required}"
-                )
-            }
-            Self::TimedOut { step, limit } => write!(f, "it did not {step} within {limit:?}"),
-            Self::Ended { operation, status } => {
-                write!(f, "its process exited during {}: {status}", operation.unwrap_or("startup"))
-            }
-        }
-    }
-}
-
 impl fmt::Display for ProviderError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(provider) = &self.provider {
@@ -267,4 +164,17 @@ impl From<Reason> for ProviderError {
 pub(crate) fn with_causes(error: &dyn std::error::Error) -> String {
     let causes = std::iter::successors(Some(error), |&error| error.source());
     causes.map(ToString::to_string).join(": ")
+}
+
+fn describe_wrong_operation(operation: &str, offered: Option<u32>, required: u32) -> String {
+    match offered {
+        None => format!(
+            "it doesn't support the `{operation}` operation, which is required in version \
+             {required}.x"
+        ),
+        Some(offered) => format!(
+            "it supports version {offered}.x of the `{operation}` operation, but {required}.x is \
+             required"
+        ),
+    }
 }

@@ -3,11 +3,15 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use itertools::Itertools;
+
 use crate::error::{ProviderError, Reason};
 use crate::lock::Entry;
 use crate::lock_file::{Digest, LockedProvider, ProviderId, Signer};
 use crate::publisher::Publisher;
 use crate::release::shown_source;
+
+const UPDATE: &str = "to change the lock file, add `--update`";
 
 /// A release that was installed.
 #[derive(Debug, Clone)]
@@ -41,19 +45,34 @@ pub enum Reproduction {
 }
 
 /// Why nothing was installed. The lock file is unchanged.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum InstallError {
     /// A file cannot be fetched or verified, or the provider does not start.
-    Provider(ProviderError),
+    #[error(transparent)]
+    Provider(#[from] ProviderError),
     /// The request is wrong or incomplete.
+    #[error("{0}")]
     Request(String),
     /// The signature is valid, but neither the request nor the lock file names its signer for this
     /// provider.
+    #[error(
+        "the provider was signed by {0}; if you trust this signer, pass both values with \
+         `--identity` and `--issuer`"
+    )]
     UnknownSigner(Signer),
     /// The executable is not the locked one. It was not started.
+    #[error(
+        "the executable's SHA-256 digest is {offered}, but the lock file has {} for `{provider}`; \
+         {UPDATE}; to add a different provider, specify its signer",
+        .required.as_ref().map_or("none for this platform".to_owned(), Digest::to_string)
+    )]
     OtherDigest { provider: ProviderId, offered: Digest, required: Option<Digest> },
     /// The release differs from the locked one, and the request allows no update.
+    #[error(
+        "the lock file has a different release of `{provider}`; {UPDATE}\n  {}",
+        .changes.iter().join("\n  ")
+    )]
     OtherRelease { provider: ProviderId, changes: Vec<Comparison> },
 }
 
@@ -93,44 +112,6 @@ impl fmt::Display for Comparison {
         } else {
             write!(f, "{}: {old} -> {new}", self.subject)
         }
-    }
-}
-
-impl fmt::Display for InstallError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const UPDATE: &str = "to change the lock file, add `--update`";
-        match self {
-            Self::Provider(error) => error.fmt(f),
-            Self::Request(problem) => f.write_str(problem),
-            Self::UnknownSigner(signer) => write!(
-                f,
-                "the provider was signed by {signer}; if you trust this signer, pass both values \
-                 with `--identity` and `--issuer`"
-            ),
-            Self::OtherDigest { provider, offered, required } => {
-                let required = required
-                    .as_ref()
-                    .map_or("none for this platform".to_owned(), Digest::to_string);
-                write!(
-                    f,
-                    "the executable's SHA-256 digest is {offered}, but the lock file has \
-                     {required} for `{provider}`; {UPDATE}; to add a different provider, specify \
-                     its signer"
-                )
-            }
-            Self::OtherRelease { provider, changes } => {
-                write!(f, "the lock file has a different release of `{provider}`; {UPDATE}")?;
-                changes.iter().try_for_each(|change| write!(f, "\n  {change}"))
-            }
-        }
-    }
-}
-
-impl std::error::Error for InstallError {}
-
-impl From<ProviderError> for InstallError {
-    fn from(error: ProviderError) -> Self {
-        Self::Provider(error)
     }
 }
 

@@ -66,14 +66,18 @@ impl Report {
         self
     }
 
-    /// Adds a table. Each row has a cell for each column.
+    /// Adds a table. Each row is an array with a cell for each column.
     pub(crate) fn table(
         mut self,
         name: &'static str,
         columns: &'static [&'static str],
-        rows: impl IntoIterator<Item = Vec<Json>>,
+        rows: impl IntoIterator<Item: Into<Json>>,
     ) -> Self {
-        self.tables.push(Table { name, columns, rows: rows.into_iter().collect() });
+        let rows = rows.into_iter().map(|row| match row.into() {
+            Json::Array(cells) => cells,
+            cell => vec![cell],
+        });
+        self.tables.push(Table { name, columns, rows: rows.collect() });
         self
     }
 

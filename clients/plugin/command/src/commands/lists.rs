@@ -46,16 +46,7 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
                 None => ("UNKNOWN", Some(INTERRUPTED), ""),
             };
             let begun_at = Timestamp::from(begun_at).to_string();
-            vec![
-                json!(begun_at),
-                json!(ended_at),
-                json!(action),
-                json!(outcome),
-                json!(code),
-                json!(detail),
-                json!(result),
-                json!(authors.get(&id)),
-            ]
+            json!([begun_at, ended_at, action, outcome, code, detail, result, authors.get(&id)])
         },
     );
     project.host.reporter.done(&Report::new(summary).table("history", COLUMNS, rows))
@@ -89,19 +80,19 @@ pub(super) async fn stacks(project: &Project) -> Result<(), Failure> {
 }
 
 /// The record is missing if it is damaged.
-fn row(project: &Project, stack: &str, record: Option<&Record>) -> Vec<Json> {
+fn row(project: &Project, stack: &str, record: Option<&Record>) -> Json {
     let condition = record.map_or("damaged", |record| match &record.facts.unsettled {
         Some(unsettled) if unsettled.is_running() => "changing",
         Some(_) => "unknown",
         None if record.facts.is_destroyed => "destroyed",
         None => "applied",
     });
-    vec![
-        json!(stack),
-        json!(condition),
-        json!(project.environment(stack).is_ok()),
-        json!(record.map(|record| Protection::of(project, stack, Some(record)).is_some())),
-        json!(record.map(|record| &record.plan.provider_id)),
-        json!(record.map(|record| envelope(&record.plan).region)),
-    ]
+    json!([
+        stack,
+        condition,
+        project.environment(stack).is_ok(),
+        record.map(|record| Protection::of(project, stack, Some(record)).is_some()),
+        record.map(|record| &record.plan.provider_id),
+        record.map(|record| envelope(&record.plan).region)
+    ])
 }

@@ -172,13 +172,7 @@ pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure
         }
 
         let rows = draft.response.cost_inputs.into_iter().map(|input| {
-            vec![
-                json!(input.resource),
-                json!(input.sku),
-                json!(input.quantity),
-                json!(input.unit),
-                json!(input.region),
-            ]
+            json!([input.resource, input.sku, input.quantity, input.unit, input.region])
         });
         session.reporter.done(&Report::default().table(
             "cost_inputs",
@@ -248,12 +242,12 @@ fn with_changes(
 ) -> Report {
     let rows = changes.changes.iter().map(|change| {
         let is_json = session.reporter.is_json();
-        vec![
-            json!(if is_json { action(change.action()) } else { words.for_change(change) }),
-            json!(change.resource),
-            json!(change.r#type),
-            json!(change.changed_paths),
-        ]
+        json!([
+            if is_json { action(change.action()) } else { words.for_change(change) },
+            change.resource,
+            change.r#type,
+            change.changed_paths
+        ])
     });
     report
         .table("changes", &["action", "resource", "type", "properties"], rows)

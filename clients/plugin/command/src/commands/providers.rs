@@ -108,9 +108,7 @@ fn report(Installation { id, provider, publisher, changes, .. }: Installation) -
             .value("identity", provider.signer.identity)
             .value("issuer", provider.signer.issuer),
     };
-    let rows = changes
-        .into_iter()
-        .map(|change| vec![json!(change.subject), json!(change.old), json!(change.new)]);
+    let rows = changes.into_iter().map(|change| json!([change.subject, change.old, change.new]));
     report.table("changes", &["lock_file", "old", "new"], rows)
 }
 
@@ -138,7 +136,7 @@ async fn install_locked(
                 "failed"
             }
         };
-        rows.push(vec![json!(id.as_str()), json!(provider.version), json!(result)]);
+        rows.push(json!([id.as_str(), provider.version, result]));
     }
     host.reporter.done(&Report::default().table(
         "providers",
@@ -158,7 +156,7 @@ async fn verify(host: &Host) -> Result<(), Failure> {
     let rows = results.into_iter().map(|(id, result)| {
         let version = providers.get(&id).map(|provider| provider.version.clone());
         let problem = result.err().map(|error| error.reason.to_string());
-        vec![json!(id.as_str()), json!(version), json!(problem.is_none()), json!(problem)]
+        json!([id.as_str(), version, problem.is_none(), problem])
     });
     let report =
         Report::default().table("providers", &["provider", "version", "verified", "problem"], rows);
@@ -184,8 +182,7 @@ async fn prune(host: &Host) -> Result<(), Failure> {
         1 => "deleted 1 release".to_owned(),
         count => format!("deleted {count} releases"),
     });
-    let rows =
-        deleted.into_iter().map(|(id, digest)| vec![json!(id.as_str()), json!(digest.to_string())]);
+    let rows = deleted.into_iter().map(|(id, digest)| json!([id.as_str(), digest.to_string()]));
     host.reporter.done(&report.table("deleted", &["provider", "sha256"], rows))
 }
 

@@ -148,6 +148,6 @@ fn report(name: &str, unrecorded: Vec<Check>) -> Report {
          ID` if it does, or `--absent ADDRESS` if it doesn't"
             .to_owned()
     };
-    let rows = unrecorded.into_iter().map(|check| vec![check.id.into(), check.detail.into()]);
+    let rows = unrecorded.into_iter().map(|check| vec![check.id, check.detail]);
     Report::new(summary).table("unrecorded", &["address", "detail"], rows)
 }

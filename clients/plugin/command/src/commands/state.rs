@@ -136,11 +136,7 @@ async fn versions(project: &Project, environment: &str) -> Result<(), Failure> {
         String::new()
     };
     let rows = versions.into_iter().map(|version| {
-        vec![
-            json!(version.number),
-            json!(Timestamp::from(version.kept_at).to_string()),
-            json!(version.action),
-        ]
+        json!([version.number, Timestamp::from(version.kept_at).to_string(), version.action])
     });
     project.host.reporter.done(&Report::new(summary).table(
         "versions",

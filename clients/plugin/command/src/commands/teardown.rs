@@ -271,12 +271,6 @@ fn report(session: &Session<'_>, summary: &str, done: &TeardownResult) -> Result
     session.reporter.done(&Report::new(summary).table("resources", COLUMNS, rows))
 }
 
-fn row(action: &str, resource: &OwnedResource) -> Vec<Json> {
-    vec![
-        json!(action),
-        json!(resource.id),
-        json!(resource.r#type),
-        json!(resource.location),
-        json!(resource.protected),
-    ]
+fn row(action: &str, resource: &OwnedResource) -> Json {
+    json!([action, resource.id, resource.r#type, resource.location, resource.protected])
 }

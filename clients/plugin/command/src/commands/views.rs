@@ -58,17 +58,14 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
         } else {
             format!("`{name}` is {overall}")
         };
-        let checks = status.checks.iter().map(|check| {
-            vec![
-                json!(check.service),
-                json!(check.layer),
-                json!(health(check.health())),
-                json!(check.detail),
-            ]
-        });
-        let locks = status.lock.iter().map(|lock| {
-            vec![json!(lock.owner), json!(time(lock.acquired_at.as_ref())), json!(lock.reason)]
-        });
+        let checks = status
+            .checks
+            .iter()
+            .map(|check| json!([check.service, check.layer, health(check.health()), check.detail]));
+        let locks = status
+            .lock
+            .iter()
+            .map(|lock| json!([lock.owner, time(lock.acquired_at.as_ref()), lock.reason]));
         let report = Report::new(&summary)
             .value("health", overall)
             .value("observed_at", time(status.observed_at.as_ref()));
@@ -136,7 +133,7 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
             plan: Some(plan),
             keys: arguments.names,
         };
-        let mut rows: Vec<Vec<Json>> = if arguments.show_secrets {
+        let mut rows: Vec<Json> = if arguments.show_secrets {
             let response = session.read(|| session.provider.outputs(request.clone())).await?;
             response
                 .outputs
@@ -157,11 +154,11 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
                         "the output `{name}` would be redacted; pass `--show-secrets` to print it"
                     )));
                 }
-                rows.push(vec![json!(name), value, json!(is_secret)]);
+                rows.push(json!([name, value, is_secret]));
             }
             rows
         };
-        rows.sort_by_key(|row| row.first().map(ToString::to_string));
+        rows.sort_by_key(|row| row[0].to_string());
         session.reporter.done(&Report::default().table(
             "outputs",
             &["name", "value", "secret"],
@@ -173,13 +170,13 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
     project.with_provider_of(&record.plan, needed, work).await
 }
 
-fn output_row(name: &str, value: Option<output::Value>) -> Vec<Json> {
+fn output_row(name: &str, value: Option<output::Value>) -> Json {
     let (value, is_secret) = match value {
         Some(output::Value::Plain(value)) => (Some(value), false),
         Some(output::Value::Secret(secret)) => (secret.value, true),
         None => (None, false),
     };
-    vec![json!(name), value.map_or(Json::Null, to_json), json!(is_secret)]
+    json!([name, value.map_or(Json::Null, to_json), is_secret])
 }
 
 /// Returns the value to print, and whether it has a secret.
@@ -225,19 +222,19 @@ pub(super) async fn credentials(project: &Project, arguments: Credentials) -> Re
         };
         let response =
             session.read(|| session.provider.refresh_credentials(request.clone())).await?;
-        let rows: Vec<Vec<Json>> = response
+        let rows: Vec<Json> = response
             .credentials
             .iter()
             .map(|credential| {
                 let secret = credential.secret.as_ref().filter(|_| arguments.show_secrets);
                 let secret = secret
                     .map_or("[redacted]".into(), |secret| String::from_utf8_lossy(&secret.value));
-                vec![
-                    json!(credential.audience),
-                    json!(credential.kind),
-                    json!(time(credential.expires_at.as_ref())),
-                    json!(secret),
-                ]
+                json!([
+                    credential.audience,
+                    credential.kind,
+                    time(credential.expires_at.as_ref()),
+                    secret
+                ])
             })
             .collect();
         session.reporter.done(&Report::default().table(

@@ -17,7 +17,7 @@ use plugin::types::LogLine;
 use plugin::types::log_line::Level;
 use serde_json::{Value as Json, json};
 
-use crate::arguments::Command;
+use crate::arguments::{Command, ProjectCommand};
 use crate::call_failure::{CallFailure, RECOVER};
 use crate::event::{Event, level, time};
 use crate::report::Report;
@@ -39,7 +39,7 @@ impl Reporter {
     pub(crate) fn new(format: JsonFlag, command: &Command) -> Self {
         Self {
             format,
-            is_recovering: matches!(command, Command::Recover(_)),
+            is_recovering: matches!(command, Command::Project(ProjectCommand::Recover(_))),
             progress: Progress::new(format),
             secrets: Mutex::default(),
             failed_call: OnceLock::new(),

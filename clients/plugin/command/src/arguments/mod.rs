@@ -55,6 +55,13 @@ pub(crate) struct Common {
 pub(crate) enum Command {
     #[command(flatten)]
     Providers(ProviderCommand),
+    #[command(flatten)]
+    Project(ProjectCommand),
+}
+
+// The commands that need the configuration file. clap would show a doc comment in the help.
+#[derive(Debug, Subcommand)]
+pub(crate) enum ProjectCommand {
     /// Check the configuration
     ///
     /// Provider settings are checked too.

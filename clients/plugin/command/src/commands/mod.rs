@@ -30,8 +30,8 @@ use plugin::client::Client;
 use plugin::types::StackResult;
 
 use self::words::Words;
-use crate::arguments::{Arguments, Command, Limit};
-use crate::host::Host;
+use crate::arguments::{Arguments, Command, Limit, ProjectCommand};
+use crate::host::{Host, Project};
 use crate::reporter::Reporter;
 use crate::session::Session;
 
@@ -59,33 +59,39 @@ pub(crate) async fn run(Arguments { common, command }: Arguments) -> ExitCode {
 }
 
 async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
+    match command {
+        Command::Providers(command) => Ok(providers::run(&host, command).await?),
+        Command::Project(command) => run_in_project(&host.project()?, command).await,
+    }
+}
+
+async fn run_in_project(project: &Project, command: ProjectCommand) -> Result<(), Exit> {
     Ok(match command {
-        Command::Providers(command) => providers::run(&host, command).await,
-        Command::Validate { environment } => {
-            plans::validate(&host.project()?, environment.as_deref()).await
+        ProjectCommand::Validate { environment } => {
+            plans::validate(project, environment.as_deref()).await
         }
-        Command::Plan(arguments) => plans::plan(&host.project()?, &arguments).await,
-        Command::Preview(arguments) => return plans::preview(&host.project()?, &arguments).await,
-        Command::Cost(stack) => plans::cost(&host.project()?, &stack).await,
-        Command::Apply(arguments) => apply::apply(&host.project()?, &arguments).await,
-        Command::Deploy(arguments) => deploy::deploy(&host.project()?, &arguments).await,
-        Command::Refresh(arguments) => refresh::refresh(&host.project()?, &arguments).await,
-        Command::Destroy(arguments) => destroy::destroy(&host.project()?, &arguments).await,
-        Command::Teardown(arguments) => teardown::teardown(&host.project()?, &arguments).await,
-        Command::Status(arguments) => views::status(&host.project()?, &arguments).await,
-        Command::Logs(arguments) => views::logs(&host.project()?, arguments).await,
-        Command::Exec(arguments) => return exec::exec(&host.project()?, arguments).await,
-        Command::Outputs(arguments) => views::outputs(&host.project()?, arguments).await,
-        Command::Credentials(arguments) => views::credentials(&host.project()?, arguments).await,
-        Command::Backup(arguments) => data::backup(&host.project()?, &arguments).await,
-        Command::Backups(stack) => data::backups(&host.project()?, &stack).await,
-        Command::Restore(arguments) => data::restore(&host.project()?, &arguments).await,
-        Command::History(arguments) => lists::history(&host.project()?, &arguments).await,
-        Command::Stacks => lists::stacks(&host.project()?).await,
-        Command::State(command) => state::run(&host.project()?, command).await,
-        Command::ImportState(arguments) => native_state::import(&host.project()?, &arguments).await,
-        Command::ExportState(arguments) => native_state::export(&host.project()?, &arguments).await,
-        Command::Recover(arguments) => recover::recover(&host.project()?, &arguments).await,
+        ProjectCommand::Plan(arguments) => plans::plan(project, &arguments).await,
+        ProjectCommand::Preview(arguments) => return plans::preview(project, &arguments).await,
+        ProjectCommand::Cost(stack) => plans::cost(project, &stack).await,
+        ProjectCommand::Apply(arguments) => apply::apply(project, &arguments).await,
+        ProjectCommand::Deploy(arguments) => deploy::deploy(project, &arguments).await,
+        ProjectCommand::Refresh(arguments) => refresh::refresh(project, &arguments).await,
+        ProjectCommand::Destroy(arguments) => destroy::destroy(project, &arguments).await,
+        ProjectCommand::Teardown(arguments) => teardown::teardown(project, &arguments).await,
+        ProjectCommand::Status(arguments) => views::status(project, &arguments).await,
+        ProjectCommand::Logs(arguments) => views::logs(project, arguments).await,
+        ProjectCommand::Exec(arguments) => return exec::exec(project, arguments).await,
+        ProjectCommand::Outputs(arguments) => views::outputs(project, arguments).await,
+        ProjectCommand::Credentials(arguments) => views::credentials(project, arguments).await,
+        ProjectCommand::Backup(arguments) => data::backup(project, &arguments).await,
+        ProjectCommand::Backups(stack) => data::backups(project, &stack).await,
+        ProjectCommand::Restore(arguments) => data::restore(project, &arguments).await,
+        ProjectCommand::History(arguments) => lists::history(project, &arguments).await,
+        ProjectCommand::Stacks => lists::stacks(project).await,
+        ProjectCommand::State(command) => state::run(project, command).await,
+        ProjectCommand::ImportState(arguments) => native_state::import(project, &arguments).await,
+        ProjectCommand::ExportState(arguments) => native_state::export(project, &arguments).await,
+        ProjectCommand::Recover(arguments) => recover::recover(project, &arguments).await,
     }?)
 }
 

@@ -12,12 +12,11 @@ use plugin::types::{
 };
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
-use uuid::Uuid;
 
 use crate::config::Environment;
 use crate::host::Project;
 use crate::session::Session;
-use crate::stack::{call_context, is_intact};
+use crate::stack::{is_intact, new_context};
 use crate::store::record::Record;
 
 /// What a plan begins with.
@@ -143,7 +142,7 @@ impl Project {
         metadata.extend(native_state.map(|_| HostRequest::NativeState));
         let client = session.client_for(&metadata, None);
         let request = PlanRequest {
-            context: Some(call_context(Uuid::now_v7())),
+            context: Some(new_context()),
             envelope: Some(planned_envelope(session, environment, record)),
             target: Some(environment.target.to_target()),
             application: Some(self.configuration.application.clone()),

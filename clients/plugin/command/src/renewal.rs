@@ -14,18 +14,16 @@ use counterpart_plugin_launcher::internal::HostRequest;
 use counterpart_secret_names::is_secret_name;
 use plugin::method::{PLAN, PREVIEW, STATUS, VALIDATE_CONFIG};
 use plugin::types::{
-    Application, Health, PlanRequest, PreviewOwnership, StatusRequest, StoredPlan,
-    ValidateConfigRequest,
+    Application, Health, PlanRequest, PreviewOwnership, StoredPlan, ValidateConfigRequest,
 };
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
-use uuid::Uuid;
 
 use crate::config::{Block, Environment, target_block};
 use crate::host::Project;
 use crate::planning::checked_plan;
 use crate::session::Session;
-use crate::stack::{call_context, stack_request};
+use crate::stack::{new_context, stack_request, status_request};
 use crate::store::record::{Origin, Record, envelope};
 
 impl Project {
@@ -186,7 +184,7 @@ pub(crate) fn request_as_applied(
     application: Option<Application>,
 ) -> PlanRequest {
     PlanRequest {
-        context: Some(call_context(Uuid::now_v7())),
+        context: Some(new_context()),
         envelope: stored.envelope.clone(),
         target: Some(target_block(settings)),
         application,
@@ -218,7 +216,7 @@ async fn is_usable(
     ownership: Option<&PreviewOwnership>,
 ) -> bool {
     if session.offers(&STATUS) {
-        let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
+        let request = status_request(plan);
         let client = session.client_for(&[], session.read_timeout());
         let status = session.try_read(|| client.status(request.clone())).await;
         if status.map_or(Health::Unspecified, |status| status.overall()) == Health::Unspecified {
@@ -229,7 +227,7 @@ async fn is_usable(
         return session.offers(&STATUS);
     }
     let preview = || async {
-        let request = stack_request(call_context(Uuid::now_v7()), plan.clone(), ownership);
+        let request = stack_request(new_context(), plan.clone(), ownership);
         Box::pin(session.provider.preview(request)).await?.done().await
     };
     Box::pin(session.try_read(preview)).await.is_ok()

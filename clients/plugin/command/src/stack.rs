@@ -8,7 +8,9 @@ use counterpart_clients::console::Failure;
 use counterpart_clients::journal::{EntryId, JournalError, SubjectLock};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
 use plugin::method::{APPLY, BACKUP};
-use plugin::types::{CallContext, PreviewOwnership, ProviderState, StackRequest, StoredPlan};
+use plugin::types::{
+    CallContext, PreviewOwnership, ProviderState, StackRequest, StatusRequest, StoredPlan,
+};
 use plugin_deploy::method::DEPLOY_APP_PHASE;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -326,6 +328,15 @@ pub(crate) fn stack_request(
         plan: Some(plan),
         ownership,
     }
+}
+
+pub(crate) fn status_request(plan: &StoredPlan) -> StatusRequest {
+    StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) }
+}
+
+/// The context of a new operation whose ID the history doesn't record.
+pub(crate) fn new_context() -> CallContext {
+    call_context(Uuid::now_v7())
 }
 
 /// The context of an operation, in the trace of the calling program if it has one.

@@ -14,12 +14,11 @@ use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;
 use plugin::types::{BackupItem, OperationError, OwnedResource, TeardownRequest, TeardownResult};
 use tokio::sync::oneshot;
-use uuid::Uuid;
 
 use super::data::{backup_name, class};
 use crate::host::Project;
 use crate::session::Session;
-use crate::stack::call_context;
+use crate::stack::new_context;
 use crate::store::record::Record;
 
 /// A stack, which need not be locked.
@@ -148,7 +147,7 @@ pub(super) async fn inventory(
     request: &TeardownRequest,
 ) -> Result<TeardownResult, Failure> {
     let call = || async {
-        let context = Some(call_context(Uuid::now_v7()));
+        let context = Some(new_context());
         match result(client.teardown(TeardownRequest { context, dry_run: true, ..request.clone() }))
             .await
         {

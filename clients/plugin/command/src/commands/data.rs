@@ -11,7 +11,6 @@ use plugin::types::{
 };
 use prost_types::Timestamp;
 use serde_json::{Value as Json, json};
-use uuid::Uuid;
 
 use super::client;
 use super::consent::{self, Protection};
@@ -20,7 +19,7 @@ use crate::event::{label, time};
 use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
-use crate::stack::call_context;
+use crate::stack::new_context;
 use crate::store::record::{KnownBackup, Record, envelope};
 
 const COLUMNS: &[&str] = &["id", "data", "bytes", "taken_at", "location"];
@@ -98,7 +97,7 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
             verify_only,
         };
         let client = client(session, arguments.limit);
-        let verify = || client.restore(request(call_context(Uuid::now_v7()), true));
+        let verify = || client.restore(request(new_context(), true));
         if arguments.verify_only {
             let done = Box::pin(session.follow(verify()))
                 .await

@@ -9,7 +9,6 @@ use plugin::method::{PLAN, PREVIEW, VALIDATE_CONFIG};
 use plugin::types::progress::Action;
 use plugin::types::{ChangeCounts, ChangeReport, PlanResponse, ResourceChange, StoredPlan};
 use serde_json::json;
-use uuid::Uuid;
 
 use super::consent::Subject;
 use super::review::{Purpose, Review, is_complete, preview_metadata};
@@ -23,7 +22,7 @@ use crate::planning::{planned_ownership, require_same_provider};
 use crate::report::Report;
 use crate::saved_plan::SavedPlan;
 use crate::session::Session;
-use crate::stack::{call_context, stack_request};
+use crate::stack::{new_context, stack_request};
 use crate::store::record::{Facts, Record};
 
 const PLANNING: &[&Method] = &[&VALIDATE_CONFIG, &PLAN];
@@ -188,11 +187,8 @@ pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<()
         let metadata = preview_metadata(session, arguments.upgrade_modules)?;
         let client = session.client_for(&metadata, arguments.limit.timeout);
         let planned = &draft.planned;
-        let call = client.preview(stack_request(
-            call_context(Uuid::now_v7()),
-            planned.plan.clone(),
-            planned.ownership(),
-        ));
+        let call =
+            client.preview(stack_request(new_context(), planned.plan.clone(), planned.ownership()));
 
         let mut words = Words::default();
         let changes = session.follow_and_inspect(call, |event| {

@@ -9,13 +9,12 @@ use plugin::client::Client;
 use plugin::types::log_line::Level;
 use plugin::types::preview_event::Event;
 use plugin::types::{ChangeReport, LogLine};
-use uuid::Uuid;
 
 use super::consent::failed_check;
 use super::words::Words;
 use crate::call_failure::CallFailure;
 use crate::session::Session;
-use crate::stack::{call_context, stack_request};
+use crate::stack::{new_context, stack_request};
 use crate::store::record::Record;
 
 /// What `apply` would do with the plan of a record.
@@ -52,7 +51,7 @@ impl Preview {
         record: &Record,
     ) -> Result<Self, CallFailure> {
         let call = || async {
-            let context = call_context(Uuid::now_v7());
+            let context = new_context();
             let request = stack_request(context, record.plan.clone(), record.ownership());
             let events = Box::pin(client.preview(request)).await?;
 

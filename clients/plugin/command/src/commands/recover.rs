@@ -6,7 +6,7 @@ use counterpart_clients::console::Failure;
 use counterpart_plugin_launcher::extensions::{CORRECTABLE_IMPORTS, Resolution, YES};
 use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::method::REFRESH;
-use plugin::types::{Check, StackResult, StatusRequest};
+use plugin::types::{Check, StackResult};
 
 use crate::arguments::Limit;
 use crate::arguments::state::Recover;
@@ -14,7 +14,7 @@ use crate::call_failure::RECOVER;
 use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
-use crate::stack::{Stack, stack_request};
+use crate::stack::{Stack, stack_request, status_request};
 use crate::store::record::{Record, Unrecorded};
 
 const LIST: HostRequest<'_> = HostRequest::Recovery { value: YES };
@@ -48,8 +48,7 @@ pub(super) async fn recover(project: &Project, arguments: &Recover) -> Result<()
 
 /// Returns the unrecorded resources, and those that were recently imported or declared absent.
 async fn list(session: &Session<'_>, record: &Record, limit: Limit) -> Result<Vec<Check>, Failure> {
-    let plan = &record.plan;
-    let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
+    let request = status_request(&record.plan);
     let metadata = [LIST, HostRequest::CorrectableImports];
     let client = session.client_for(&metadata, limit.timeout.or(session.read_timeout()));
     let mut checks = session.read(|| client.status(request.clone())).await?.checks;

@@ -6,7 +6,6 @@ use plugin::client::Client;
 use plugin::method::TEARDOWN;
 use plugin::types::{Envelope, OwnedResource, TeardownRequest, TeardownResult};
 use serde_json::{Value as Json, json};
-use uuid::Uuid;
 
 use super::preview::Preview;
 use super::renames::existing_resources;
@@ -17,7 +16,7 @@ use crate::config::Environment;
 use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
-use crate::stack::{Change, Stack, call_context};
+use crate::stack::{Change, Stack, new_context};
 use crate::store::record::{Record, envelope};
 use crate::store::{StateError, Store};
 
@@ -221,10 +220,8 @@ async fn unrecorded(
 ) -> Result<TeardownResult, Failure> {
     let mut total = TeardownResult::default();
     for request in requests {
-        let call = client.teardown(TeardownRequest {
-            context: Some(call_context(Uuid::now_v7())),
-            ..request.clone()
-        });
+        let call =
+            client.teardown(TeardownRequest { context: Some(new_context()), ..request.clone() });
         add(
             &mut total,
             Box::pin(session.follow(call))

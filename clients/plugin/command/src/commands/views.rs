@@ -9,8 +9,7 @@ use itertools::Itertools;
 use plugin::method::{LOGS, OUTPUTS, REDACTED_OUTPUTS, REFRESH_CREDENTIALS, STATUS};
 use plugin::types::value::Kind;
 use plugin::types::{
-    Health, LogsRequest, OutputsRequest, RefreshCredentialsRequest, StatusRequest, Value, output,
-    redacted_output,
+    Health, LogsRequest, OutputsRequest, RefreshCredentialsRequest, Value, output, redacted_output,
 };
 use prost_types::Timestamp;
 use serde_json::{Value as Json, json};
@@ -22,6 +21,7 @@ use crate::interrupt::Reason;
 use crate::report::Report;
 use crate::secrets::Secrets;
 use crate::session::Session;
+use crate::stack::status_request;
 
 fn health(health: Health) -> String {
     if health == Health::Unspecified {
@@ -42,7 +42,7 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
     }
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
-        let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan) };
+        let request = status_request(&plan);
         let client = session.client_for(&[], arguments.timeout.or(session.read_timeout()));
         let status = session.read(|| client.status(request.clone())).await?;
         let has_doubts = record.require_settled().is_err()

@@ -7,9 +7,10 @@ use counterpart_grpc::{Effect, Method};
 use counterpart_plugin_launcher::extensions::YES;
 use counterpart_plugin_launcher::internal::HostRequest;
 use plugin::method::{EXEC, LOGS};
-use plugin::types::{StatusRequest, StoredPlan};
+use plugin::types::StoredPlan;
 
 use super::Session;
+use crate::stack::status_request;
 
 const IDLE_VARIABLE: &str = "COUNTERPART_CLEANUP_IDLE";
 
@@ -67,7 +68,7 @@ impl Session<'_> {
             return Vec::new();
         }
 
-        let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
+        let request = status_request(plan);
         let client = self.client_for(&[list], Some(LIST_LIMIT));
         let checks = tokio::select! {
             status = client.status(request) => status.unwrap_or_default().checks,

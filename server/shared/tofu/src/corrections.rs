@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::error::Error;
-use crate::folder::Folder;
+use crate::folder::{Folder, read_json, write_json};
 use crate::import::duplicates;
 use crate::snapshot::copy::digest;
 use crate::state::State;
@@ -244,8 +244,8 @@ impl Folder {
     /// Returns an empty history if the file is missing, damaged or about an earlier apply.
     fn import_history(&self) -> Result<History, Error> {
         let log = digest(&self.read(KEPT_LOG)?.unwrap_or_default());
-        let stored = serde_json::from_slice(&self.read(HISTORY)?.unwrap_or_default()).ok();
-        let stored = stored.filter(|history: &History| history.log == log);
+        let stored: Option<History> = read_json(&self.path(HISTORY))?;
+        let stored = stored.filter(|history| history.log == log);
         Ok(stored.unwrap_or(History { log, ..History::default() }))
     }
 
@@ -255,7 +255,7 @@ impl Folder {
     }
 
     fn write_import_history(&self, history: &History) -> Result<(), Error> {
-        self.write(HISTORY, &serde_json::to_vec(history).expect("all keys are strings"))
+        write_json(&self.path(HISTORY), history)
     }
 }
 

@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use counterpart_files::{remove_partial_files, sync_directory, write_durably};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use crate::error::{AtPath, Error};
 use crate::process::POLL;
@@ -118,6 +120,17 @@ pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         result => result.map(Some).at(path),
     }
+}
+
+/// Reads a JSON file. One that is missing or invalid yields the default value.
+pub(crate) fn read_json<T: DeserializeOwned + Default>(path: &Path) -> Result<T, Error> {
+    let bytes = read_if_present(path)?.unwrap_or_default();
+    Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+}
+
+/// Replaces a file with the JSON of a value, whose paths must be in UTF-8.
+pub(crate) fn write_json(path: &Path, value: &impl Serialize) -> Result<(), Error> {
+    replace_file(path, &serde_json::to_vec(value).expect("keys are strings, and paths are UTF-8"))
 }
 
 /// Deletes a folder or a link, if it exists.

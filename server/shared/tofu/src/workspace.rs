@@ -9,7 +9,7 @@ use serde_json::Value;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 use crate::error::{AtPath, Error};
-use crate::folder::{APPLY_LOG, CHECKPOINT, Folder, LOCK, PREVIOUS_STATE, STATE};
+use crate::folder::{APPLY_LOG, CHECKPOINT, Folder, LOCK, PREVIOUS_STATE, STATE, write_json};
 use crate::import;
 use crate::messages::{self, Event};
 use crate::pins::{INITIALIZED, Pins};
@@ -388,8 +388,7 @@ impl Workspace {
     }
 
     pub(crate) fn write_variables(&self, name: &str, variables: &Variables) -> Result<(), Error> {
-        self.folder
-            .write(name, &serde_json::to_vec(variables).expect("JSON values can be serialized"))
+        write_json(&self.folder.path(name), variables)
     }
 
     fn keep_previous_state(&self) -> Result<(), Error> {

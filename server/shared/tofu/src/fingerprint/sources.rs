@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::error::Error;
-use crate::folder::read_if_present;
+use crate::folder::read_json;
 use crate::snapshot::is_configuration;
 use crate::state::{items, properties, text};
 
@@ -41,8 +41,7 @@ impl Module {
 
 /// Reads the modules that `configuration`, a part of a plan, lists. `copy` is the working folder.
 pub(super) fn modules(copy: &Path, configuration: &Value) -> Result<Vec<Module>, Error> {
-    let installed = read_if_present(&copy.join(INSTALLED_MODULES))?.unwrap_or_default();
-    let installed: Value = serde_json::from_slice(&installed).unwrap_or_default();
+    let installed: Value = read_json(&copy.join(INSTALLED_MODULES))?;
     let folders: BTreeMap<&str, &str> = items(&installed["Modules"])
         .iter()
         .map(|module| (text(&module["Key"]), text(&module["Dir"])))

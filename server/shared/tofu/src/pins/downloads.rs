@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Call, Revision};
 use crate::error::{AtPath, Error};
-use crate::folder::{Folder, read_if_present, remove_folder};
+use crate::folder::{Folder, read_json, remove_folder, write_json};
 use crate::snapshot::copy::{COPY, digest};
 use crate::snapshot::{normalize, relative_path};
 
@@ -48,8 +48,7 @@ pub(super) struct Downloads {
 impl Downloads {
     pub(super) fn read(folder: &Folder) -> Result<Self, Error> {
         let copy = folder.path(COPY);
-        let noted = folder.read(REVISIONS)?.unwrap_or_default();
-        let noted: BTreeMap<String, Call> = serde_json::from_slice(&noted).unwrap_or_default();
+        let noted: BTreeMap<String, Call> = read_json(&folder.path(REVISIONS))?;
 
         let mut records = read_list(&copy)?;
         records.retain(|_, record| record.is_local() || copy.join(&record.dir).is_dir());
@@ -181,8 +180,7 @@ impl Downloads {
     }
 
     fn write_revisions(&self, folder: &Folder) -> Result<(), Error> {
-        let calls = serde_json::to_vec(&self.calls()).expect("strings can be serialized");
-        folder.write(REVISIONS, &calls)
+        write_json(&folder.path(REVISIONS), &self.calls())
     }
 
     /// With a module, OpenTofu replaces all that it calls.
@@ -244,14 +242,12 @@ fn write_list(folder: &Folder, mut modules: Vec<Record>) -> Result<(), Error> {
     modules.push(Record { dir: ".".to_owned(), ..Record::default() });
     let packages = folder.path(COPY).join(PACKAGES);
     fs::create_dir_all(&packages).at(&packages)?;
-    let list = serde_json::to_vec(&List { modules }).expect("strings can be serialized");
-    folder.write(&format!("{COPY}/{LIST}"), &list)
+    write_json(&folder.path(COPY).join(LIST), &List { modules })
 }
 
 /// The records by their keys, without that of the root module.
 fn read_list(root_module: &Path) -> Result<BTreeMap<String, Record>, Error> {
-    let list = read_if_present(&root_module.join(LIST))?.unwrap_or_default();
-    let list: List = serde_json::from_slice(&list).unwrap_or_default();
+    let list: List = read_json(&root_module.join(LIST))?;
     let called = list.modules.into_iter().filter(|record| !record.key.is_empty());
     Ok(called.map(|record| (record.key.clone(), record)).collect())
 }

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use super::downloads::{Downloads, LIST};
 use super::{Call, Pins, Revision, address, lock_file};
 use crate::error::{AtPath, Error};
-use crate::folder::{STATE, remove_folder};
+use crate::folder::{STATE, read_json, remove_folder};
 use crate::layout::Layout;
 use crate::snapshot::copy::COPY;
 use crate::state::is_cut_off;
@@ -99,8 +99,8 @@ impl Workspace {
     }
 
     fn is_initialized(&self) -> Result<bool, Error> {
-        let inputs = self.folder.read(INITIALIZED)?.unwrap_or_default();
-        let Ok(inputs) = serde_json::from_slice::<Inputs>(&inputs) else { return Ok(false) };
+        let inputs: Option<Inputs> = read_json(&self.folder.path(INITIALIZED))?;
+        let Some(inputs) = inputs else { return Ok(false) };
         if inputs.module != self.module || inputs.layout != self.tofu.layout {
             return Ok(false);
         }
@@ -195,8 +195,7 @@ impl Workspace {
         self.install().await?;
 
         let locked = lock_file::read(&self.folder.path(COPY))?;
-        let state = self.folder.read(STATE)?.unwrap_or_default();
-        let state: Value = serde_json::from_slice(&state).unwrap_or_default();
+        let state: Value = read_json(&self.folder.path(STATE))?;
         let mut orphans = Map::new();
         for resource in state["resources"].as_array().into_iter().flatten() {
             // Such as `provider["registry.opentofu.org/hashicorp/local"].alias`.

@@ -14,7 +14,7 @@ use super::listing::{Links, Listing, is_configuration, normalize};
 use super::removal::decides_removal;
 use super::{ROOT, place};
 use crate::error::{AtPath, Error};
-use crate::folder::{Folder, remove_folder};
+use crate::folder::{Folder, remove_folder, write_json};
 use crate::pins::Pins;
 use crate::plan::Plan;
 use crate::program::Tofu;
@@ -176,7 +176,7 @@ fn keep(module: &Path, folder: &Folder, pins: Pins) -> Result<(), Error> {
         }
     }
 
-    folder.write(RECORD, &serde_json::to_vec(&record).expect("only paths in UTF-8 are listed"))?;
+    write_json(&folder.path(RECORD), &record)?;
     remove_folder(&folder.path(if record.place == first { second } else { first }))
 }
 

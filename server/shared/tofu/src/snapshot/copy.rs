@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use super::listing::{Entry, Links, Listing, is_configuration, normalize};
 use super::place;
 use crate::error::{AtPath, Error};
-use crate::folder::{read_if_present, remove_folder, replace_file};
+use crate::folder::{read_if_present, read_json, remove_folder, write_json};
 use crate::layout::Layout;
 
 /// The copy, from the folder of the instance. It never moves, because states can contain its path.
@@ -218,11 +218,9 @@ fn neighbour(name: &Path) -> Option<&Path> {
 }
 
 fn whole_manifest(folder: &Path) -> Result<Manifest, Error> {
-    let bytes = read_if_present(&folder.join(MANIFEST))?.unwrap_or_default();
-    Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+    read_json(&folder.join(MANIFEST))
 }
 
 fn write_manifest(folder: &Path, manifest: &Manifest) -> Result<(), Error> {
-    let bytes = serde_json::to_vec(manifest).expect("only paths in UTF-8 are listed");
-    replace_file(&folder.join(MANIFEST), &bytes)
+    write_json(&folder.join(MANIFEST), manifest)
 }

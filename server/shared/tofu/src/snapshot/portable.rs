@@ -15,7 +15,7 @@ use super::listing::{Links, Listing, is_configuration, normalize};
 use super::removal::decides_removal;
 use super::{ROOT, outside, place};
 use crate::error::{AtPath, Error};
-use crate::folder::{read_if_present, replace_file};
+use crate::folder::{read_if_present, write_json};
 use crate::layout::Layout;
 use crate::pins::Pins;
 use crate::program::Tofu;
@@ -123,8 +123,7 @@ impl Snapshot {
         }
 
         let names: Vec<&PathBuf> = self.files.keys().collect();
-        let names = serde_json::to_vec(&names).expect("only paths in UTF-8 are listed");
-        replace_file(&list, &names)?;
+        write_json(&list, &names)?;
         for (name, file) in &self.files {
             let path = folder.join(place(name)?);
             file.write(&path, layout).at(&path)?;

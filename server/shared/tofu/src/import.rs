@@ -13,7 +13,7 @@ use crate::corrections::{Baseline, History};
 use crate::error::Error;
 use crate::messages::{self, Creations};
 use crate::secrets::Secrets;
-use crate::state::{State, instance_address, items, text};
+use crate::state::{State, instance_address, items, properties, text};
 use crate::state_file::{is_at, objects, parse, put_objects, take_objects, to_state};
 use crate::variables::Variables;
 use crate::workspace::{VARIABLES, Workspace};
@@ -298,7 +298,7 @@ fn depose(old_objects: &mut Vec<Value>, new_id: &Value) {
 /// apply.
 fn are_distinct(recorded: &Value, imported: &Value, import_id: &str) -> bool {
     let Some((before, after)) = import_id.split_once(text(&imported["id"])) else { return false };
-    recorded.as_object().into_iter().flatten().any(|(name, value)| {
+    properties(recorded).any(|(name, value)| {
         let (old, new) = (text(value), text(&imported[name]));
         let is_in_import_id = !new.is_empty() && (before.contains(new) || after.contains(new));
         is_in_import_id && !old.is_empty() && old != new

@@ -5,6 +5,7 @@
 use serde_json::Value;
 
 use super::tokens::{self, Token, TooDeep};
+use crate::state::{items, properties};
 
 /// Functions whose result still has the text of their arguments.
 const COPYING: &[&str] = &[
@@ -174,11 +175,11 @@ fn add_json(
         Some("module" | "output" | "provider" | "variable" | "check") => 2,
         _ => 1,
     };
-    for item in value.as_array().into_iter().flatten() {
+    for item in items(value) {
         add_json(header, item, arguments)?;
     }
 
-    for (name, inner) in value.as_object().into_iter().flatten().filter(|(name, _)| *name != "//") {
+    for (name, inner) in properties(value).filter(|(name, _)| *name != "//") {
         if header.len() < header_length {
             add_json(&[header, std::slice::from_ref(name)].concat(), inner, arguments)?;
         } else if name == "dynamic" {
@@ -192,10 +193,10 @@ fn add_json(
 }
 
 fn add_json_assignments(keys: &[String], value: &Value, name: &str, found: &mut Vec<Assignment>) {
-    for item in value.as_array().into_iter().flatten() {
+    for item in items(value) {
         add_json_assignments(keys, item, name, found);
     }
-    for (key, inner) in value.as_object().into_iter().flatten() {
+    for (key, inner) in properties(value) {
         if key == name {
             found.push(Assignment { block: keys.to_vec(), value: inner.to_string() });
         } else {
@@ -208,13 +209,13 @@ fn add_json_assignments(keys: &[String], value: &Value, name: &str, found: &mut 
 fn json_tokens(value: &Value) -> Result<Vec<Token<'_>>, TooDeep> {
     let mut tokens = vec![Token::Open(None)];
     tokens.extend(tokens::of_template(value.as_str().unwrap_or_default())?);
-    for item in value.as_array().into_iter().flatten() {
+    for item in items(value) {
         tokens.extend(json_tokens(item)?);
     }
     if value.get("for_each").is_some() {
         tokens.push(Token::Name("for_each"));
     }
-    for (name, inner) in value.as_object().into_iter().flatten() {
+    for (name, inner) in properties(value) {
         tokens.extend(tokens::of_template(name)?);
         tokens.extend(json_tokens(inner)?);
     }

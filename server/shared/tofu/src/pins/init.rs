@@ -13,7 +13,7 @@ use crate::error::{AtPath, Error};
 use crate::folder::{STATE, read_json, remove_folder};
 use crate::layout::Layout;
 use crate::snapshot::copy::COPY;
-use crate::state::is_cut_off;
+use crate::state::{is_cut_off, items};
 use crate::variables::Variables;
 use crate::workspace::{OUTPUT, VARIABLES, Workspace};
 
@@ -197,7 +197,7 @@ impl Workspace {
         let locked = lock_file::read(&self.folder.path(COPY))?;
         let state: Value = read_json(&self.folder.path(STATE))?;
         let mut orphans = Map::new();
-        for resource in state["resources"].as_array().into_iter().flatten() {
+        for resource in items(&state["resources"]) {
             // Such as `provider["registry.opentofu.org/hashicorp/local"].alias`.
             let provider = resource["provider"].as_str();
             let provider = provider.or_else(|| resource["instances"][0]["provider"].as_str());

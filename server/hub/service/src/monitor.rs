@@ -108,30 +108,27 @@ impl Probe for Monitor {
 /// These gauges are computed for each request, so no series outlives its provider.
 impl Collector for Monitor {
     fn encode(&self, mut encoder: DescriptorEncoder) -> fmt::Result {
-        let help = "1 if the control plane responds and accepts the credentials of the hub.";
-        let mut gauge = encoder.encode_descriptor(
-            "counterpart_hub_control_plane_up",
-            help,
-            None,
-            MetricType::Gauge,
-        )?;
-        gauge.encode_gauge(&i64::from(self.contact() == Contact::Working))?;
-
-        let help = "1 if this replica runs the controllers.";
-        let mut gauge =
-            encoder.encode_descriptor("counterpart_hub_leader", help, None, MetricType::Gauge)?;
-        gauge.encode_gauge(&i64::from(self.candidate.is_leader()))?;
-
-        let help = "Shards whose catalogue entries cannot be read, or that are missing from the \
-                    endpoint slice.";
-        let mut gauge = encoder.encode_descriptor(
-            "counterpart_hub_unreadable_shards",
-            help,
-            None,
-            MetricType::Gauge,
-        )?;
-        gauge
-            .encode_gauge(&i64::try_from(self.catalogue.unreadable_shards()).unwrap_or(i64::MAX))?;
+        let gauges = [
+            (
+                "counterpart_hub_control_plane_up",
+                "1 if the control plane responds and accepts the credentials of the hub.",
+                i64::from(self.contact() == Contact::Working),
+            ),
+            (
+                "counterpart_hub_leader",
+                "1 if this replica runs the controllers.",
+                i64::from(self.candidate.is_leader()),
+            ),
+            (
+                "counterpart_hub_unreadable_shards",
+                "Shards whose catalogue entries cannot be read, or that are missing from the \
+                 endpoint slice.",
+                i64::try_from(self.catalogue.unreadable_shards()).unwrap_or(i64::MAX),
+            ),
+        ];
+        for (name, help, value) in gauges {
+            encoder.encode_descriptor(name, help, None, MetricType::Gauge)?.encode_gauge(&value)?;
+        }
 
         let help = "1 if a provider of the catalogue is ready.";
         let mut gauges = encoder.encode_descriptor(

@@ -10,10 +10,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_core::redaction::{find_secrets, replace_ranges, secret_forms};
 use counterpart_secret_names::{find_url_passwords, redact_patterns};
+use parking_lot::{Mutex, MutexGuard};
 use serde_json::Value;
 
 use crate::files::SensitiveSettings;
@@ -91,7 +91,7 @@ impl Secrets {
             if named.contains_key(pointer) {
                 return MASK.to_owned();
             }
-            let suspected = lock(&self.suspected);
+            let suspected = self.suspected.lock();
             let long = suspected.iter().filter(|secret| secret.len() >= SHORTEST_PART);
             redact_patterns(&replace_ranges(text, find_secrets(text, long), MASK), MASK)
         });
@@ -99,12 +99,12 @@ impl Secrets {
 
     /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.
     pub(crate) fn learn_named(&self, sensitive: &SensitiveSettings, name: &str, value: &Value) {
-        lock(&self.suspected).extend(find_named(sensitive, name, value).into_values());
+        self.suspected.lock().extend(find_named(sensitive, name, value).into_values());
     }
 
     /// Has [`redact`](Self::redact) leave these addresses intact.
     pub(crate) fn learn_addresses(&self, addresses: &[String]) {
-        lock(&self.addresses).extend(addresses.iter().cloned());
+        self.addresses.lock().extend(addresses.iter().cloned());
     }
 
     /// Seals what was stored before the catalogue called it sensitive.
@@ -133,9 +133,9 @@ impl Secrets {
 
     /// Like [`redact`](Self::redact), for a text that cannot quote a replaced secret.
     pub(crate) fn redact_known(&self, text: &str) -> String {
-        let mut ranges = self.find(text, &lock(&self.suspected));
+        let mut ranges = self.find(text, &self.suspected.lock());
         if !ranges.is_empty() {
-            let addresses = find_secrets(text, lock(&self.addresses).iter());
+            let addresses = find_secrets(text, self.addresses.lock().iter());
             let is_inside = |part: &Range<usize>, whole: &Range<usize>| {
                 whole.start <= part.start && part.end <= whole.end && part != whole
             };
@@ -150,7 +150,7 @@ impl Secrets {
     /// Without the values of `!env` and `!file`, the state only has digests. They're compared with
     /// each part between punctuation, such as the password in `app/hunter2@db`.
     pub(crate) fn redact_output(&self, text: &str) -> String {
-        let mut ranges = self.find(text, &lock(&self.suspected));
+        let mut ranges = self.find(text, &self.suspected.lock());
         let known = self.known();
         if known.values().any(Option::is_none) {
             let is_searched = |(index, character): &(usize, char)| {
@@ -255,12 +255,8 @@ impl Secrets {
     }
 
     fn known(&self) -> MutexGuard<'_, BTreeMap<String, Option<Value>>> {
-        lock(&self.known)
+        self.known.lock()
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Returns the unsealed strings in a setting that have a secret's name, by their JSON pointers.

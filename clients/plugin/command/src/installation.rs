@@ -1,10 +1,11 @@
 //! The installed providers of a project, and the progress of their downloads.
 
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use counterpart_clients::console::{Failure, Line, printable};
 use counterpart_plugin_launcher::{DownloadProgress, Launcher, TrustRoot};
+use parking_lot::Mutex;
 
 use crate::host::Host;
 use crate::reporter::Reporter;
@@ -39,7 +40,7 @@ pub(crate) fn download_lines(
 ) -> impl Fn(DownloadProgress<'_>) + Send + Sync {
     let current: Mutex<Option<Line>> = Mutex::default();
     move |progress| {
-        let mut current = current.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut current = current.lock();
         if progress.received == 0 && !progress.is_complete {
             *current = Some(reporter.line(&printable(progress.name, 200)));
         }

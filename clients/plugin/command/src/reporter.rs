@@ -5,7 +5,7 @@
 
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::OnceLock;
 
 use counterpart_clients::console::{Failure, JsonFlag, Line, Progress, printable};
 use counterpart_grpc::{EventHead, Method};
@@ -13,6 +13,7 @@ use counterpart_plugin_launcher::extensions::NEEDS_RECOVERY;
 use counterpart_plugin_launcher::internal::PreviewNote;
 use counterpart_yaml::{Problem, Severity};
 use itertools::Itertools;
+use parking_lot::{Mutex, MutexGuard};
 use plugin::types::LogLine;
 use plugin::types::log_line::Level;
 use serde_json::{Value as Json, json};
@@ -57,7 +58,7 @@ impl Reporter {
 
     /// Secrets that are not printed from now on.
     pub(crate) fn secrets(&self) -> MutexGuard<'_, Secrets> {
-        self.secrets.lock().unwrap_or_else(PoisonError::into_inner)
+        self.secrets.lock()
     }
 
     /// Begins a line for an operation that takes time.

@@ -1,10 +1,11 @@
 //! Output of a provider, in bounded memory.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use counterpart_plugin_protocol::{LogEntry, LogLevel};
+use parking_lot::Mutex;
 use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::sync::{mpsc, watch};
 use tokio::time::timeout;
@@ -92,7 +93,7 @@ impl Output {
     /// The last lines of a provider that has ended, or the first ones of its panic.
     pub(crate) async fn recent(&self) -> Vec<String> {
         self.ended(PATIENCE).await;
-        let recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
+        let recent = self.recent.lock();
         recent.iter().map(|line| LogLine::parse(line, LogLevel::Debug).text).collect()
     }
 }
@@ -167,7 +168,7 @@ impl Lines {
     }
 
     fn remember(&self, line: String) {
-        let mut recent = self.sink.recent.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut recent = self.sink.recent.lock();
         recent.push_back(line);
         if recent.len() > RECENT {
             recent.pop_front();

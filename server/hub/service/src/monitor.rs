@@ -8,11 +8,12 @@ use crate::catalogue::Catalogue;
 use crate::leader::Candidate;
 use counterpart_hub_protocol::error_text;
 use counterpart_process::{Metrics, Probe};
+use parking_lot::Mutex;
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::DescriptorEncoder;
 use prometheus_client::metrics::MetricType;
 use std::fmt;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// Pause between two checks of the control plane. Open watches do not show that new requests fail.
@@ -58,10 +59,7 @@ impl Monitor {
         loop {
             let result = self.candidate.read_lease().await;
             let contact = result.as_ref().map_or_else(Contact::after, |_| Contact::Working);
-            let former = std::mem::replace(
-                &mut *self.contact.lock().unwrap_or_else(PoisonError::into_inner),
-                contact,
-            );
+            let former = std::mem::replace(&mut *self.contact.lock(), contact);
             match (former, contact, result) {
                 (Contact::Unreachable | Contact::Rejected, Contact::Working, _) => {
                     tracing::info!("the control plane is available again");
@@ -76,7 +74,7 @@ impl Monitor {
     }
 
     fn contact(&self) -> Contact {
-        *self.contact.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.contact.lock()
     }
 }
 

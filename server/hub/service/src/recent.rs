@@ -1,9 +1,10 @@
 //! A bounded cache for responses of the control plane and of providers.
 
 use counterpart_hub_protocol::{error_text, is_unavailable};
+use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::hash::Hash;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::OnceCell;
 use tokio::time::{Instant, sleep_until};
@@ -37,16 +38,16 @@ impl<K: Eq + Hash + Clone, V: Clone> Recent<K, V> {
     }
 
     pub(crate) fn get(&self, key: &K) -> Option<V> {
-        self.lock().get(key).filter(|slot| self.is_valid(slot))?.outcome.get()?.clone().ok()
+        self.slots.lock().get(key).filter(|slot| self.is_valid(slot))?.outcome.get()?.clone().ok()
     }
 
     pub(crate) fn insert(&self, key: K, value: V) {
-        self.replace(&mut self.lock(), key, OnceCell::from(Ok(value)));
+        self.replace(&mut self.slots.lock(), key, OnceCell::from(Ok(value)));
     }
 
     /// Forgets the value, and also the result of a load that is still running.
     pub(crate) fn remove(&self, key: &K) {
-        self.lock().remove(key);
+        self.slots.lock().remove(key);
     }
 
     /// Returns the remembered value, or else loads it. Simultaneous callers share one load.
@@ -86,7 +87,7 @@ impl<K: Eq + Hash + Clone, V: Clone> Recent<K, V> {
 
     /// The slot of a key if it is usable, or else an empty one in its place.
     fn slot(&self, key: &K, is_usable: impl Fn(&Slot<V>) -> bool) -> Arc<Slot<V>> {
-        let mut slots = self.lock();
+        let mut slots = self.slots.lock();
         let usable = slots.get(key).filter(|slot| is_usable(slot)).cloned();
         usable.unwrap_or_else(|| self.replace(&mut slots, key.clone(), OnceCell::new()))
     }
@@ -114,10 +115,6 @@ impl<K: Eq + Hash + Clone, V: Clone> Recent<K, V> {
 
     fn is_valid(&self, slot: &Slot<V>) -> bool {
         slot.since.elapsed() < self.lifetime
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<K, Arc<Slot<V>>>> {
-        self.slots.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -202,7 +199,7 @@ mod tests {
         for key in 0..100 {
             recent.insert(key, key);
             assert_eq!(recent.get(&key), Some(key));
-            assert!(recent.lock().len() <= 8);
+            assert!(recent.slots.lock().len() <= 8);
         }
     }
 }

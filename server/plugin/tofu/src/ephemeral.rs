@@ -4,10 +4,10 @@
 //! the host supplies again for each command.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_secret_names::is_secret_name;
 use counterpart_tofu::{Error, Variables};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -27,11 +27,11 @@ pub(crate) struct Withheld(BTreeMap<String, Option<Vec<u8>>>);
 
 impl Supplied {
     pub(crate) fn replace(&self, values: BTreeMap<String, Value>) {
-        *self.lock() = values;
+        *self.0.lock() = values;
     }
 
     pub(crate) fn pointers(&self) -> BTreeSet<String> {
-        self.lock().keys().cloned().collect()
+        self.0.lock().keys().cloned().collect()
     }
 
     /// The pointers of the values in the variables with these names.
@@ -40,11 +40,7 @@ impl Supplied {
             let name = pointer.strip_prefix(VARIABLES).and_then(|rest| rest.split('/').nth(1));
             names.iter().any(|other| Some(other.as_str()) == name)
         };
-        self.lock().keys().filter(is_inside).cloned().collect()
-    }
-
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<String, Value>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().keys().filter(is_inside).cloned().collect()
     }
 }
 
@@ -80,7 +76,7 @@ impl Withheld {
                 let name = pointer.trim_start_matches('/').replace('/', ".");
                 Error::Module(format!("`{name}` is ephemeral, so the state lacks it, and {reason}"))
             };
-            let value = supplied.lock().get(pointer).cloned().ok_or_else(|| {
+            let value = supplied.0.lock().get(pointer).cloned().ok_or_else(|| {
                 refusal("the configuration does not give it; provide its `!env` or `!file`")
             })?;
             if applied.as_ref().is_some_and(|applied| *applied != digest(&value)) {

@@ -6,7 +6,6 @@
 //! secrets, followed by one with them that only the machine which has made it can check.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_plugin_sdk::Outcome;
 use counterpart_plugin_sdk::event::log;
@@ -16,6 +15,7 @@ use counterpart_plugin_sdk::problem::Conflict;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::{LogLine, StackRequest};
 use counterpart_tofu::{Effect, Fingerprint, Layout, Pins, Plan};
+use parking_lot::Mutex;
 
 use crate::failure::{machine, unchanged};
 use crate::settings;
@@ -73,13 +73,13 @@ impl Previews {
             preview.fingerprint = Some(fingerprint);
         }
 
-        self.lock().insert(plan_id(request).to_owned(), preview);
+        self.0.lock().insert(plan_id(request).to_owned(), preview);
         Ok(lines)
     }
 
     /// Gives a state the layout and the revisions that its preview has used.
     pub(crate) fn restore(&self, request: &StackRequest, state: &mut StackState) {
-        if let Some(preview) = self.lock().get(plan_id(request)) {
+        if let Some(preview) = self.0.lock().get(plan_id(request)) {
             state.module.pins = preview.pins.clone();
             state.layout = preview.layout;
         }
@@ -92,7 +92,7 @@ impl Previews {
         stack: &Stack,
         plan: &Plan,
     ) -> Result<(), ApplyError> {
-        let preview = self.lock().get(plan_id(request)).cloned();
+        let preview = self.0.lock().get(plan_id(request)).cloned();
         let is_protected = request.envelope.as_ref().is_some_and(|envelope| envelope.protected);
         let mut way_out = "";
         let reason = match preview {
@@ -120,10 +120,6 @@ impl Previews {
         };
         let message = format!("{reason}, so review them again: {}{way_out}", plan.summary());
         Err(Conflict::new(Outcome::NothingChanged, message).into())
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<String, Preview>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

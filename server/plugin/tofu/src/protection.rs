@@ -2,13 +2,13 @@
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_plugin_sdk::Call;
 use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::operations::DestroyError;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
 use counterpart_tofu::{Error, Snapshot};
+use parking_lot::Mutex;
 
 use crate::ephemeral::Supplied;
 use crate::failure::unchanged;
@@ -23,17 +23,13 @@ pub(crate) struct ConfiguredModules(Mutex<HashMap<String, PathBuf>>);
 impl ConfiguredModules {
     pub(crate) fn insert(&self, envelope: Option<&Envelope>, module: &Path) {
         if let Some(envelope) = envelope {
-            self.lock().insert(envelope.stack.clone(), module.to_owned());
+            self.0.lock().insert(envelope.stack.clone(), module.to_owned());
         }
     }
 
     /// Falls back to the applied path, for a stack that's no longer in the config file.
     pub(crate) fn find(&self, stack: &Stack) -> PathBuf {
-        self.lock().get(&stack.folder.name).unwrap_or(&stack.state.settings.module).clone()
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<String, PathBuf>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().get(&stack.folder.name).unwrap_or(&stack.state.settings.module).clone()
     }
 }
 

@@ -4,14 +4,15 @@
 //! newest number and applies what it has missed. So a revocation is in force when it is committed,
 //! whichever process has written it.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
 
 use counterpart_relationships::{
     CheckError, Checker, Decision, Graph, Object, Relationship, Schema, SharedGraph, Subject,
     SyntaxError, WriteError, Writer,
 };
 use counterpart_store::{RelationshipChange, RelationshipLog, StoreError};
+use parking_lot::RwLock;
 use tokio::sync::Mutex;
 
 use crate::authorizer::Explainer;
@@ -109,7 +110,7 @@ impl<R: RelationshipLog> LiveGraph<R> {
     }
 
     fn view(&self) -> View {
-        self.view.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.view.read().clone()
     }
 
     /// The graph with all changes that were committed before this call.
@@ -155,7 +156,7 @@ impl<R: RelationshipLog> LiveGraph<R> {
     }
 
     fn publish(&self, view: &View) {
-        *self.view.write().unwrap_or_else(PoisonError::into_inner) = view.clone();
+        *self.view.write() = view.clone();
     }
 }
 

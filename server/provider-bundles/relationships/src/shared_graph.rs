@@ -1,6 +1,7 @@
 //! A graph behind a lock, which checks and writes.
 
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
+use parking_lot::{RwLock, RwLockReadGuard};
+use std::sync::Arc;
 
 use crate::check::{self, Decision};
 use crate::checker::{CheckError, Checker, WriteError, Writer};
@@ -29,11 +30,7 @@ impl SharedGraph {
 
     /// Locks the graph for reading. Do not hold the guard across an `await`.
     pub fn read(&self) -> RwLockReadGuard<'_, Graph> {
-        self.graph.read().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn write(&self) -> RwLockWriteGuard<'_, Graph> {
-        self.graph.write().unwrap_or_else(PoisonError::into_inner)
+        self.graph.read()
     }
 
     /// Checks all relationships against the schema before any is written, so that a write is all or
@@ -69,7 +66,7 @@ impl Checker for SharedGraph {
 impl Writer for SharedGraph {
     async fn touch(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
         self.validate(&relationships)?;
-        let mut graph = self.write();
+        let mut graph = self.graph.write();
         for relationship in &relationships {
             graph
                 .touch(relationship)
@@ -79,7 +76,7 @@ impl Writer for SharedGraph {
     }
 
     async fn delete(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
-        let mut graph = self.write();
+        let mut graph = self.graph.write();
         relationships.iter().for_each(|relationship| {
             graph.delete(relationship);
         });
@@ -87,7 +84,7 @@ impl Writer for SharedGraph {
     }
 
     async fn delete_object(&self, object: &Object) -> Result<(), WriteError> {
-        self.write().delete_object(object);
+        self.graph.write().delete_object(object);
         Ok(())
     }
 }

@@ -2,13 +2,14 @@
 
 use std::collections::HashMap;
 use std::pin::pin;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use counterpart::{JsonObject, Uuid};
 use counterpart_process::Failure;
 use counterpart_provisioner_protocol::{inspection_limit, sensitive};
 use itertools::Itertools;
+use parking_lot::Mutex;
 use provisioner::types::{
     Change, ChangeSet, InspectOutcome, InspectRequest, InspectResource, InspectResult,
     OperationOutcome, OperationState, Outcome, ResultSchema,
@@ -134,7 +135,7 @@ impl Engine {
             for (position, result) in unfinished.results {
                 job.set_result(position, result);
             }
-            self.running().insert(unfinished.id, job.progress.clone());
+            self.running.lock().insert(unfinished.id, job.progress.clone());
             tracing::info!(operation = %unfinished.id, "operation continues");
             self.start(job).await;
         }
@@ -172,7 +173,7 @@ impl Engine {
         }
         match self.operations.accept(job.step, &job.set, &job.fingerprints, &job.results).await {
             Ok(id) => {
-                self.running().insert(id, job.progress.clone());
+                self.running.lock().insert(id, job.progress.clone());
                 job.operation = Some(id);
                 job.respond(Answer::Accepted(id));
             }
@@ -205,7 +206,7 @@ impl Engine {
             job.progress.set_note(format!("failed to save the outcome, retrying: {error}"));
             sleep(RETRY).await;
         }
-        self.running().remove(&id);
+        self.running.lock().remove(&id);
         tracing::info!(operation = %id, outcome = outcome.outcome.as_str(), "operation ended");
     }
 
@@ -357,15 +358,11 @@ impl Engine {
     /// The present response for an operation; `None` if there is none with this id.
     pub(crate) async fn operation(&self, id: Uuid) -> Result<Option<OperationOutcome>, Failure> {
         // Read first: the operation may end in the meantime.
-        let progress = self.running().get(&id).map_or_default(Progress::describe);
+        let progress = self.running.lock().get(&id).map_or_default(Progress::describe);
         Ok(self.operations.find(id).await?.map(|state| match state {
             OperationRecord::Running => without_results(OperationState::InProgress, &progress),
             OperationRecord::Ended(outcome) => outcome,
         }))
-    }
-
-    fn running(&self) -> MutexGuard<'_, HashMap<Uuid, Progress>> {
-        self.running.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

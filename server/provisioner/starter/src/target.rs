@@ -1,9 +1,10 @@
 //! The resource that a call is about.
 
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 
 use counterpart::Uuid;
 use counterpart_process::Failure;
+use parking_lot::Mutex;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
@@ -137,23 +138,19 @@ struct Notes {
 
 impl Progress {
     pub(crate) fn complete_one(&self) {
-        self.lock().complete += 1;
+        self.0.lock().complete += 1;
     }
 
     pub(crate) fn set_note(&self, note: String) {
-        self.lock().note = note;
+        self.0.lock().note = note;
     }
 
     /// A sentence for users.
     pub(crate) fn describe(&self) -> String {
-        let notes = self.lock();
+        let notes = self.0.lock();
         let changes = if notes.complete == 1 { "change is" } else { "changes are" };
         let count = format!("{} {changes} complete", notes.complete);
         if notes.note.is_empty() { count } else { format!("{count}; {}", notes.note) }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Notes> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

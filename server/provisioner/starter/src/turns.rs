@@ -3,9 +3,10 @@
 use std::collections::HashMap;
 use std::future::{poll_fn, ready};
 use std::pin::Pin;
-use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::task::Poll;
 
+use parking_lot::Mutex;
 use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 
 /// A place in a queue. The turn lasts until the guard is dropped.
@@ -26,7 +27,7 @@ impl Turns {
     }
 
     fn lock(&self, queue: String) -> Arc<AsyncMutex<()>> {
-        let mut queues = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut queues = self.0.lock();
         queues.retain(|_, lock| lock.strong_count() > 0);
         let lock = queues.get(&queue).and_then(Weak::upgrade).unwrap_or_default();
         queues.insert(queue, Arc::downgrade(&lock));
@@ -51,7 +52,7 @@ mod tests {
             let order = order.clone();
             tokio::spawn(async move {
                 let _guard = turn.await;
-                order.lock().unwrap().push(place);
+                order.lock().push(place);
             })
         });
         tokio::task::yield_now().await;
@@ -59,8 +60,8 @@ mod tests {
         for task in spawned {
             task.await.unwrap();
         }
-        assert_eq!(*order.lock().unwrap(), [2, 3]);
+        assert_eq!(*order.lock(), [2, 3]);
         drop(turns.join("b".to_owned()).await);
-        assert_eq!(turns.0.lock().unwrap().len(), 1, "queues without members are forgotten");
+        assert_eq!(turns.0.lock().len(), 1, "queues without members are forgotten");
     }
 }

@@ -25,8 +25,9 @@ use self::mirror::{Key, Mirror, WatchState};
 use counterpart_hub_protocol::PUBLIC_PATHS;
 use hub_crds::{CatalogEntry, Provider};
 use kube::ResourceExt;
+use parking_lot::RwLock;
 use std::collections::BTreeSet;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Instant;
 
 /// Clones share their content.
@@ -167,12 +168,12 @@ impl Catalogue {
     }
 
     pub(crate) fn unreadable_shards(&self) -> usize {
-        self.0.content.read().unwrap_or_else(PoisonError::into_inner).entries.unreadable_shards()
+        self.0.content.read().entries.unreadable_shards()
     }
 
     /// Fails with the reason why the content is out of date for all providers.
     pub(crate) fn check(&self) -> Result<(), &'static str> {
-        let content = self.0.content.read().unwrap_or_else(PoisonError::into_inner);
+        let content = self.0.content.read();
         let faults = [
             (content.providers.state == WatchState::Broken, "the watch for providers is broken"),
             (
@@ -201,12 +202,12 @@ impl Catalogue {
     }
 
     fn read<T>(&self, read: impl FnOnce(&Content) -> T) -> Result<T, Loading> {
-        let content = self.0.content.read().unwrap_or_else(PoisonError::into_inner);
+        let content = self.0.content.read();
         if content.is_loaded { Ok(read(&content)) } else { Err(Loading) }
     }
 
     fn change(&self, change: impl FnOnce(&mut Content)) {
-        let mut content = self.0.content.write().unwrap_or_else(PoisonError::into_inner);
+        let mut content = self.0.content.write();
         change(&mut content);
         content.settle();
         drop(content);

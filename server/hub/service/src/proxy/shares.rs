@@ -1,7 +1,8 @@
 //! Limits the requests of each provider separately.
 
+use parking_lot::Mutex;
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 /// The same number of places for each provider. Clones share them.
 #[derive(Debug, Clone)]
@@ -25,7 +26,7 @@ impl Shares {
 
     /// Returns `None` if all places of the provider are taken.
     pub(crate) fn take(&self, provider: &str) -> Option<Place> {
-        let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut taken = self.taken.lock();
         let count = taken.get(provider).copied().unwrap_or_default();
         if count >= self.places {
             return None;
@@ -37,7 +38,7 @@ impl Shares {
 
 impl Drop for Place {
     fn drop(&mut self) {
-        let mut taken = self.shares.taken.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut taken = self.shares.taken.lock();
         match taken.get_mut(&self.provider) {
             Some(count) if *count > 1 => *count -= 1,
             _ => drop(taken.remove(&self.provider)),
@@ -58,6 +59,6 @@ mod tests {
         drop(first);
         assert!(shares.take("slow").is_some());
         drop(second);
-        assert!(shares.taken.lock().unwrap().is_empty());
+        assert!(shares.taken.lock().is_empty());
     }
 }

@@ -7,8 +7,9 @@ use counterpart_process::Failure;
 use http::{Request, StatusCode};
 use oauth2::url::Url;
 use oauth2::{AuthType, AuthUrl, Scope, TokenUrl};
+use parking_lot::Mutex;
 use serde::Deserialize;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 const MAX_TIMEOUT: Duration = Duration::from_secs(10);
@@ -63,7 +64,7 @@ impl Issuer {
 
     /// A failure is never remembered. While the issuer fails, its last configuration stays in use.
     pub(super) async fn configuration(&self) -> Result<Arc<Configuration>, SignInError> {
-        let known = self.known().clone();
+        let known = self.known.lock().clone();
         let configuration = match known {
             Some(known) if known.checked.elapsed() < MAX_AGE => return Ok(known.configuration),
             Some(known) => self.discover().await.unwrap_or_else(|error| {
@@ -72,7 +73,7 @@ impl Issuer {
             }),
             None => self.discover().await?,
         };
-        *self.known() =
+        *self.known.lock() =
             Some(Known { configuration: configuration.clone(), checked: Instant::now() });
         Ok(configuration)
     }
@@ -87,10 +88,6 @@ impl Issuer {
             return Err(invalid(format!("the status is {}", response.status())));
         }
         Configuration::parse(response.body(), &self.url).map(Arc::new).map_err(invalid)
-    }
-
-    fn known(&self) -> MutexGuard<'_, Option<Known>> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -10,8 +10,9 @@
 use super::PostgresOptions;
 use super::connection::Connection;
 use crate::error::StoreError;
+use parking_lot::{Mutex, MutexGuard};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
 use tokio::sync::{Mutex as AsyncMutex, OwnedSemaphorePermit, Semaphore};
 use uuid::Uuid;
@@ -101,23 +102,23 @@ impl Pool {
 
     /// The leases in `server_leases` that this process may still have, and no longer renews.
     pub(super) fn lost_leases(&self) -> MutexGuard<'_, Vec<Uuid>> {
-        self.lost_leases.lock().unwrap_or_else(PoisonError::into_inner)
+        self.lost_leases.lock()
     }
 
     /// The connection that was used last.
     pub(super) fn take_idle(&self) -> Option<Connection> {
-        let mut idle = self.idle();
+        let mut idle = self.idle.lock();
         idle.retain(|idle| idle.since.elapsed() < MAX_IDLE_TIME);
         idle.pop().map(|idle| idle.connection)
     }
 
     pub(super) fn put_back(&self, connection: Connection) {
-        self.idle().push(IdleConnection { connection, since: Instant::now() });
+        self.idle.lock().push(IdleConnection { connection, since: Instant::now() });
     }
 
     /// What has broken one connection has probably broken all, and each would fail a request.
     pub(super) fn drop_idle(&self) {
-        self.idle().clear();
+        self.idle.lock().clear();
     }
 
     pub(super) fn count(&self, purpose: Purpose, round_trips: u64) {
@@ -132,7 +133,7 @@ impl Pool {
         let closing = async {
             let all = self.permits.acquire_many(self.options.max_connections).await;
             self.permits.close();
-            let idle = std::mem::take(&mut *self.idle());
+            let idle = std::mem::take(&mut *self.idle.lock());
             for IdleConnection { connection, since: _ } in idle {
                 connection.close().await;
             }
@@ -141,9 +142,5 @@ impl Pool {
         if tokio::time::timeout(self.options.timeout, closing).await.is_err() {
             self.permits.close();
         }
-    }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<IdleConnection>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -8,9 +8,9 @@ use super::options::Options;
 use super::schema::FileSchema;
 use crate::error::StoreError;
 use crate::queries::{Arg, Dialects, Session, StatementError};
+use parking_lot::Mutex;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteRow};
 use sqlx::{Connection, SqliteConnection};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
@@ -39,7 +39,7 @@ impl Readers {
     pub(crate) async fn get(&self) -> Result<Reader<'_>, StoreError> {
         let waited = tokio::time::timeout(self.timeout, self.permits.acquire()).await;
         let permit = waited.map_err(|_| super::timed_out())?.map_err(|_| super::closed())?;
-        let idle = self.idle().pop();
+        let idle = self.idle.lock().pop();
         let connection = match idle {
             Some(connection) => connection,
             None => self
@@ -55,16 +55,12 @@ impl Readers {
     pub(crate) async fn close(&self) {
         let all = self.permits.acquire_many(self.most).await;
         self.permits.close();
-        let idle = std::mem::take(&mut *self.idle());
+        let idle = std::mem::take(&mut *self.idle.lock());
         for connection in idle {
             // An error here has no effect: the process ends soon.
             let _ = connection.close().await;
         }
         drop(all);
-    }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<SqliteConnection>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -118,6 +114,6 @@ impl Session for Reader<'_> {
 impl Drop for Reader<'_> {
     fn drop(&mut self) {
         let connection = self.connection.take();
-        self.readers.idle().extend(connection);
+        self.readers.idle.lock().extend(connection);
     }
 }

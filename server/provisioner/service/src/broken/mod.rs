@@ -6,7 +6,7 @@
 mod faults;
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use axum::body::{Body, Bytes, to_bytes};
 use axum::http::header::{CONTENT_LENGTH, CONTENT_TYPE};
@@ -15,6 +15,7 @@ use axum::middleware::{Next, from_fn};
 use counterpart::server::Service;
 use counterpart_provisioner_kit::Rule;
 use counterpart_provisioner_starter::api::types::ChangeSet;
+use parking_lot::Mutex;
 use serde_json::{Value, json};
 
 /// More than the largest valid request of the kit, and than its response.
@@ -38,7 +39,7 @@ struct Layer {
 
 impl Layer {
     async fn handle(self: Arc<Self>, request: http::Request<Body>) -> http::Response<Body> {
-        let seen = || self.seen.lock().unwrap_or_else(PoisonError::into_inner);
+        let seen = || self.seen.lock();
         let (mut head, body) = request.into_parts();
         let mut request = Request::new(&head, to_bytes(body, MAX_BODY).await.unwrap_or_default());
         if let Some(response) = faults::intercept(self.rule.id, &mut request, &mut seen()) {

@@ -3,10 +3,9 @@
 //! A pooler may send each query to another session. So nothing is prepared, no query depends on the
 //! session of another, and values are quoted. The statements of one query form a transaction.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
-
 use counterpart_database::postgres::{Address, explain};
 use counterpart_provisioner_starter::Failure;
+use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgDatabaseError, PgRow};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Executor, Row, raw_sql};
@@ -95,7 +94,7 @@ impl Server {
     async fn query(&self, sql: &str) -> Result<Vec<PgRow>, Failure> {
         let mut connection = self.connection().await?;
         let rows = connection.fetch_all(raw_sql(AssertSqlSafe(sql.to_owned()))).await;
-        let mut idle = self.idle();
+        let mut idle = self.idle.lock();
         if rows.is_ok() && idle.len() < MOST_IDLE {
             idle.push(connection);
         }
@@ -103,19 +102,15 @@ impl Server {
     }
 
     async fn connection(&self) -> Result<PgConnection, Failure> {
-        let idle = self.idle().pop();
+        let idle = self.idle.lock().pop();
         if let Some(mut connection) = idle {
             if matches!(timeout(self.address.timeout(), connection.ping()).await, Ok(Ok(()))) {
                 return Ok(connection);
             }
             // The others are older.
-            self.idle().clear();
+            self.idle.lock().clear();
         }
         Ok(self.address.connect().await?)
-    }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<PgConnection>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -6,11 +6,11 @@
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
 
 use counterpart_files::write_durably;
 use counterpart_provisioner_starter::Failure;
 use counterpart_tofu::Pins;
+use parking_lot::Mutex;
 
 use crate::file_errors::{InFile, if_found};
 
@@ -41,7 +41,7 @@ impl PinFile {
     /// Stores what a plan has used, which differs from `given` after an edit of the module. It does
     /// not undo a renewal that was made during the plan.
     pub(super) fn follow(&self, given: Option<&Pins>, used: &Pins) -> Result<(), Failure> {
-        let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        let _writing = self.writing.lock();
         if given.is_none_or(|given| given == used) || self.read()?.as_ref() != given {
             return Ok(());
         }

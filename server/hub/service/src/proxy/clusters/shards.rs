@@ -12,8 +12,9 @@ use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace, error_text};
 use http::Uri;
 use kube::Api;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams};
+use parking_lot::Mutex;
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// A removed shard is reached this much longer. A new one is found at once.
@@ -50,7 +51,7 @@ impl ShardList {
     /// down.
     async fn read_or_keep(&self) -> Result<Arc<[Shard]>, kube::Error> {
         let result = self.read().await;
-        let mut last_read = self.last_read.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last_read = self.last_read.lock();
         match result {
             Ok(shards) => Ok(last_read.insert(shards).clone()),
             Err(error) => {

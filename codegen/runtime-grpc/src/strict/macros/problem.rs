@@ -67,7 +67,7 @@ macro_rules! detail {
 macro_rules! problem {
     (
         $(#[$docs:meta])*
-        $name:ident = $code:ident in $detail:ty { $($(#[$member_docs:meta])* $member:ident: $type:ty,)* }
+        $name:ident = $code:ident in $detail:ty $(, $retryable:ident)? { $($(#[$member_docs:meta])* $member:ident: $type:ty,)* }
     ) => {
         $(#[$docs])*
         #[derive(Debug, Clone, PartialEq)]
@@ -76,6 +76,10 @@ macro_rules! problem {
             pub message: String,
             /// Whether the failed call changed anything.
             pub outcome: $crate::Outcome,
+            $(
+                /// Whether the request may be retried. A new error has `false`.
+                pub $retryable: bool,
+            )?
             /// How long to wait before retrying.
             pub retry_after: Option<::core::time::Duration>,
             $($(#[$member_docs])* pub $member: $type,)*
@@ -84,51 +88,16 @@ macro_rules! problem {
         impl $name {
             /// Creates the error, leaving all other fields empty.
             pub fn new(outcome: $crate::Outcome, message: impl Into<String>) -> Self {
-                Self { message: message.into(), outcome, retry_after: None, $($member: <$type>::default(),)* }
-            }
-        }
-
-        $crate::__problem! { $name $code $detail [] $($member)* }
-    };
-    (
-        $(#[$docs:meta])*
-        $name:ident = $code:ident in $detail:ty, retryable { $($(#[$member_docs:meta])* $member:ident: $type:ty,)* }
-    ) => {
-        $(#[$docs])*
-        #[derive(Debug, Clone, PartialEq)]
-        pub struct $name {
-            /// A human-readable explanation.
-            pub message: String,
-            /// Whether the failed call changed anything.
-            pub outcome: $crate::Outcome,
-            /// Whether the request may be retried.
-            pub retryable: bool,
-            /// How long to wait before retrying.
-            pub retry_after: Option<::core::time::Duration>,
-            $($(#[$member_docs])* pub $member: $type,)*
-        }
-
-        impl $name {
-            /// Creates a non-retryable error, leaving all other fields empty.
-            pub fn new(outcome: $crate::Outcome, message: impl Into<String>) -> Self {
                 Self {
                     message: message.into(),
                     outcome,
-                    retryable: false,
+                    $($retryable: false,)?
                     retry_after: None,
                     $($member: <$type>::default(),)*
                 }
             }
         }
 
-        $crate::__problem! { $name $code $detail [retryable] $($member)* }
-    };
-}
-
-#[doc(hidden)]
-#[macro_export]
-macro_rules! __problem {
-    ($name:ident $code:ident $detail:ty [$($retryable:ident)?] $($member:ident)*) => {
         impl $crate::Problem for $name {
             type Detail = $detail;
             const CODE: &'static $crate::Code = &code::$code;

@@ -1,4 +1,4 @@
-//! Reads small text files, and removes files that may not exist.
+//! Reads small text files.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -18,10 +18,4 @@ pub(crate) fn read_small_file(path: &Path) -> io::Result<String> {
 /// Reads at most 1 MiB of text.
 pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
     counterpart_files::decode_text(&counterpart_files::read_at_most(source, MAX_TEXT_SIZE >> 20)?)
-}
-
-/// Treats a file that does not exist as removed.
-pub(crate) fn removed(result: io::Result<()>) -> io::Result<()> {
-    result
-        .or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
 }

@@ -7,10 +7,9 @@ use std::fs::{self, File};
 use std::io::{self, Seek};
 use std::path::{Path, PathBuf};
 
-use counterpart_files::{create_ignored_directory, write_durably};
+use counterpart_files::{create_ignored_directory, if_found, write_durably};
 
 use crate::error::Reason;
-use crate::files::removed;
 use crate::lock::Lock;
 use crate::lock_file::{Digest, ProviderId};
 use crate::program::{Place, Program, open_installed, open_named};
@@ -72,7 +71,7 @@ impl Store {
             write(SIGNATURE, &release.signed.signature, 0o644)?;
             match release.listed {
                 Some(_) => write(CHECKSUMS, &release.signed.content, 0o644),
-                None => removed(fs::remove_file(folder.join(CHECKSUMS))),
+                None => if_found(fs::remove_file(folder.join(CHECKSUMS))).map(drop),
             }
         });
         stored.map_err(|error| Reason::file(&folder, error))
@@ -81,7 +80,9 @@ impl Store {
     /// Deletes all releases of a provider.
     pub(crate) fn remove(&self, id: &ProviderId) -> Result<(), Reason> {
         let folder = self.providers().join(id.as_str());
-        removed(fs::remove_dir_all(&folder)).map_err(|error| Reason::file(&folder, error))
+        if_found(fs::remove_dir_all(&folder))
+            .map(drop)
+            .map_err(|error| Reason::file(&folder, error))
     }
 
     /// Deletes the releases that the lock file does not name, and returns them. Folders with other
@@ -99,7 +100,7 @@ impl Store {
                 folders::<Digest>(&provider)?.into_iter().filter(|digest| !is_locked(digest))
             {
                 let folder = self.folder(&id, &digest);
-                removed(fs::remove_dir_all(&folder))
+                if_found(fs::remove_dir_all(&folder))
                     .map_err(|error| Reason::file(&folder, error))?;
                 deleted.push((id.clone(), digest));
             }
@@ -134,10 +135,8 @@ fn read(path: PathBuf, open: fn(&Path) -> io::Result<File>, place: Place) -> Res
 
 /// The sorted names of the folders in `parent` that are a `T`. Links are not followed.
 fn folders<T: TryFrom<String>>(parent: &Path) -> Result<Vec<T>, Reason> {
-    let entries = match fs::read_dir(parent).and_then(Iterator::collect::<io::Result<Vec<_>>>) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
-        entries => entries.map_err(|error| Reason::file(parent, error))?,
-    };
+    let entries = if_found(fs::read_dir(parent).and_then(Iterator::collect::<io::Result<Vec<_>>>));
+    let entries = entries.map_err(|error| Reason::file(parent, error))?.unwrap_or_default();
     let folders =
         entries.into_iter().filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
     let mut names: Vec<String> =

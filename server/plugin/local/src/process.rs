@@ -30,10 +30,8 @@ pub(crate) struct Process {
 impl Site {
     /// The running application.
     pub(crate) fn running(&self) -> io::Result<Option<Process>> {
-        let lock = match File::open(self.lock()) {
-            Ok(lock) => lock,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(error),
+        let Some(lock) = counterpart_files::if_found(File::open(self.lock()))? else {
+            return Ok(None);
         };
         match lock.try_lock_shared() {
             Ok(()) => lock.unlock().map(|()| None),

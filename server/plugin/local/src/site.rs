@@ -175,11 +175,8 @@ pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send 
 
 /// Reads a JSON file, or nothing if it does not exist.
 pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> io::Result<Option<T>> {
-    match std::fs::read(path) {
-        Ok(text) => Ok(Some(serde_json::from_slice(&text)?)),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(error),
-    }
+    let Some(text) = counterpart_files::if_found(std::fs::read(path))? else { return Ok(None) };
+    Ok(Some(serde_json::from_slice(&text)?))
 }
 
 /// Writes a JSON file.

@@ -6,11 +6,12 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use counterpart_files::if_found;
 use counterpart_provisioner_starter::{Effect, Failure, Kind, Resource, SecretUrl, Target};
 use serde::{Deserialize, Serialize};
 use tokio::fs;
 
-use crate::file_errors::{InFile, if_found, unless};
+use crate::file_errors::InFile;
 use crate::secrets::Secrets;
 
 /// The extension of an empty file that records that a directory has a key. It tells a lost key from
@@ -154,7 +155,10 @@ impl Resource for Directory {
         self.check_key(target).await?;
         self.work(target).await;
         let (path, note) = self.paths(target);
-        unless(ErrorKind::AlreadyExists, fs::create_dir(&path).await)?;
+        match fs::create_dir(&path).await {
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
+            created => created?,
+        }
         fs::set_permissions(&path, Permissions::from_mode(mode)).await?;
         match settings.note {
             Some(text) => fs::write(&note, text).await?,

@@ -1,7 +1,6 @@
-//! Handling the errors of operations on files.
+//! Names the file in the error of an operation on it.
 
 use std::error::Error;
-use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use counterpart_provisioner_starter::Failure;
@@ -15,18 +14,5 @@ pub(crate) trait InFile<T> {
 impl<T, E: Error> InFile<T> for Result<T, E> {
     fn in_file(self, path: &Path) -> Result<T, Failure> {
         self.map_err(|error| Failure::in_file(path, &error))
-    }
-}
-
-/// Turns the error for a missing file into `None`.
-pub(crate) fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
-    unless(ErrorKind::NotFound, result)
-}
-
-/// Accepts one kind of error.
-pub(crate) fn unless<T>(kind: ErrorKind, result: io::Result<T>) -> io::Result<Option<T>> {
-    match result {
-        Err(error) if error.kind() == kind => Ok(None),
-        result => result.map(Some),
     }
 }

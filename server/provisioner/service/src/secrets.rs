@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use counterpart_files::{
-    create_private_directory, ignore_unless_shared, remove_partial_files, write_durably,
+    create_private_directory, if_found, ignore_unless_shared, remove_partial_files, write_durably,
 };
 use counterpart_provisioner_starter::{Failure, SecretUrl};
 use ring::rand::{SecureRandom, SystemRandom};
@@ -14,7 +14,7 @@ use ring::{digest, hmac, pbkdf2};
 use tokio::fs;
 use tokio::task::spawn_blocking;
 
-use crate::file_errors::{InFile, if_found};
+use crate::file_errors::InFile;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Secrets {

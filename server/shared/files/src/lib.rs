@@ -32,6 +32,14 @@ pub fn read_pem(path: impl AsRef<Path>) -> io::Result<String> {
     Ok(encoding_rs::UTF_8.decode(&fs::read(path)?).0.into_owned())
 }
 
+/// Turns the error for a missing file into `None`.
+pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
+    match result {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        result => result.map(Some),
+    }
+}
+
 /// Reads to the end, or fails if there are more than `mebibytes` MiB.
 pub fn read_at_most(source: impl Read, mebibytes: u64) -> io::Result<Vec<u8>> {
     let (limit, mut bytes) = (mebibytes << 20, Vec::new());
@@ -87,13 +95,8 @@ pub fn sync_directory(path: &Path) -> io::Result<()> {
 ///
 /// A write to `path` that is still running fails as a result, so don't call this concurrently.
 pub fn remove_partial_files(path: &Path) -> io::Result<()> {
-    let entries = match fs::read_dir(directory(path)) {
-        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
-        entries => entries?,
-    };
-
     let prefix = temporary_prefix(path);
-    for entry in entries {
+    for entry in if_found(fs::read_dir(directory(path)))?.into_iter().flatten() {
         let entry = entry?;
         let name = entry.file_name();
         let rest = name.as_encoded_bytes().strip_prefix(prefix.as_encoded_bytes());

@@ -5,7 +5,7 @@ use counterpart::server::CursorKeys;
 use counterpart_files::write_durably;
 use std::io::Write;
 use std::os::unix::fs::MetadataExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Loads the configured file. Without one, loads the file next to the database, such as
 /// `bundles.db.cursor-keys` for `bundles.db`, and creates it with a new key if it is missing.
@@ -13,7 +13,7 @@ pub fn load(configured: Option<&Path>, database: &Path) -> Result<CursorKeys, Fa
     if let Some(path) = configured {
         return read(path);
     }
-    let path = with_suffix(database, ".cursor-keys");
+    let path = database.with_added_extension("cursor-keys");
     if !path.try_exists().map_err(|error| Failure::in_file(&path, &error))? {
         create(&path).map_err(|error| Failure::in_file(&path, &*error))?;
         tracing::info!(file = %path.display(), "cursor keys created");
@@ -29,12 +29,6 @@ pub fn read(path: &Path) -> Result<CursorKeys, Failure> {
         tracing::warn!(file = %path.display(), "other users have access to the cursor keys");
     }
     CursorKeys::parse(&text).map_err(|error| Failure::in_file(path, &error))
-}
-
-fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
-    let mut name = path.as_os_str().to_owned();
-    name.push(suffix);
-    PathBuf::from(name)
 }
 
 fn create(path: &Path) -> Result<(), Box<dyn std::error::Error>> {

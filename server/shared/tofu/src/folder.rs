@@ -1,12 +1,12 @@
 //! The files of an instance, and its lock.
 
 use std::fs::{self, File, Permissions, TryLockError};
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use counterpart_files::{remove_partial_files, sync_directory, write_durably};
+use counterpart_files::{if_found, remove_partial_files, sync_directory, write_durably};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -93,10 +93,7 @@ impl Folder {
 
     pub(crate) fn remove(&self, name: &str) -> Result<(), Error> {
         let path = self.path(name);
-        match fs::remove_file(&path) {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-            result => result.at(&path),
-        }
+        if_found(fs::remove_file(&path)).map(drop).at(&path)
     }
 
     /// Fails if the disk is full. A trial write also detects quotas and a lack of inodes.
@@ -116,10 +113,7 @@ pub(crate) fn replace_file(path: &Path, content: &[u8]) -> Result<(), Error> {
 }
 
 pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
-    match fs::read(path) {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        result => result.map(Some).at(path),
-    }
+    if_found(fs::read(path)).at(path)
 }
 
 /// Reads a JSON file. One that is missing or invalid yields the default value.

@@ -8,7 +8,7 @@ use counterpart_process::command::{CommandResult, print};
 use counterpart_process::settings::SettingsCheck;
 use counterpart_store::{Location, Progress};
 use std::io::{ErrorKind, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 /// Time between two lines of progress within a table.
@@ -63,9 +63,7 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
 /// The keys that a server has created next to its database. With them, the cursors of callers stay
 /// valid.
 fn read_cursor_keys(database: &Path) -> Result<Option<String>, Failure> {
-    let mut path = database.as_os_str().to_owned();
-    path.push(".cursor-keys");
-    let path = PathBuf::from(path);
+    let path = database.with_added_extension("cursor-keys");
     let text = match std::fs::read_to_string(&path) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         text => text.map_err(|error| Failure::in_file(&path, &error))?,

@@ -9,7 +9,7 @@ use std::fs::File;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use counterpart_files::{create_ignored_directory, write_durably};
+use counterpart_files::{create_ignored_directory, if_found, write_durably};
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::{ImportedObject, Layout, Owner, State};
@@ -19,7 +19,7 @@ use tokio::fs;
 use super::pins::PinFile;
 use super::record::Record;
 use super::{LOCK_LIMIT, import_lock};
-use crate::file_errors::{InFile, if_found};
+use crate::file_errors::InFile;
 
 /// The folder for the plans of new resources. The name of a resource ends with a digest.
 const SCRATCH: &str = "plans";

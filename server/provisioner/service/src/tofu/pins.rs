@@ -7,12 +7,12 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use counterpart_files::write_durably;
+use counterpart_files::{if_found, write_durably};
 use counterpart_provisioner_starter::Failure;
 use counterpart_tofu::Pins;
 use parking_lot::Mutex;
 
-use crate::file_errors::{InFile, if_found};
+use crate::file_errors::InFile;
 
 pub(super) struct PinFile {
     path: PathBuf,

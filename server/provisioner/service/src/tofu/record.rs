@@ -7,7 +7,7 @@ use std::path::Path;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use counterpart_files::write_durably;
+use counterpart_files::{if_found, write_durably};
 use counterpart_provisioner_starter::Failure;
 use counterpart_tofu::{Layout, Variables};
 use ring::digest::{SHA256, digest};
@@ -17,7 +17,7 @@ use tokio::fs;
 use tokio::task::spawn_blocking;
 
 use super::instance::Instance;
-use crate::file_errors::{InFile, if_found};
+use crate::file_errors::InFile;
 
 const FILE: &str = "record.json";
 

@@ -14,16 +14,6 @@ pub struct Version {
     #[prost(uint32, tag = "2")]
     pub minor: u32,
 }
-impl ::prost::Name for Version {
-    const NAME: &'static str = "Version";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Version".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Version".into()
-    }
-}
 /// What the host says of itself.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct DescribeRequest {
@@ -33,16 +23,6 @@ pub struct DescribeRequest {
     /// The host's own version.
     #[prost(string, tag = "2")]
     pub host_version: ::prost::alloc::string::String,
-}
-impl ::prost::Name for DescribeRequest {
-    const NAME: &'static str = "DescribeRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DescribeRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DescribeRequest".into()
-    }
 }
 /// What the provider says of itself.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -75,16 +55,6 @@ pub struct DescribeResponse {
     #[prost(string, repeated, tag = "9")]
     pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
-impl ::prost::Name for DescribeResponse {
-    const NAME: &'static str = "DescribeResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DescribeResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DescribeResponse".into()
-    }
-}
 /// An operation that is served, and in which version.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct OperationSupport {
@@ -95,16 +65,6 @@ pub struct OperationSupport {
     #[prost(message, optional, tag = "2")]
     pub version: ::core::option::Option<Version>,
 }
-impl ::prost::Name for OperationSupport {
-    const NAME: &'static str = "OperationSupport";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OperationSupport".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OperationSupport".into()
-    }
-}
 /// A target runtime.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Runtime {
@@ -114,16 +74,6 @@ pub struct Runtime {
     /// How well it is looked after.
     #[prost(enumeration = "Tier", tag = "2")]
     pub tier: i32,
-}
-impl ::prost::Name for Runtime {
-    const NAME: &'static str = "Runtime";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Runtime".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Runtime".into()
-    }
 }
 /// The schema of a block of configuration.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -138,16 +88,6 @@ pub struct ConfigSchema {
     #[prost(bytes = "vec", tag = "3")]
     pub sha256: ::prost::alloc::vec::Vec<u8>,
 }
-impl ::prost::Name for ConfigSchema {
-    const NAME: &'static str = "ConfigSchema";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ConfigSchema".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ConfigSchema".into()
-    }
-}
 /// An output that a stack may have.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct OutputDescriptor {
@@ -161,16 +101,6 @@ pub struct OutputDescriptor {
     #[prost(string, tag = "3")]
     pub description: ::prost::alloc::string::String,
 }
-impl ::prost::Name for OutputDescriptor {
-    const NAME: &'static str = "OutputDescriptor";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OutputDescriptor".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OutputDescriptor".into()
-    }
-}
 /// The formats of stored state that a provider knows.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StateSupport {
@@ -180,16 +110,6 @@ pub struct StateSupport {
     /// The oldest format that it reads.
     #[prost(uint32, tag = "2")]
     pub reads_from: u32,
-}
-impl ::prost::Name for StateSupport {
-    const NAME: &'static str = "StateSupport";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StateSupport".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StateSupport".into()
-    }
 }
 /// How well a runtime is looked after.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
@@ -239,20 +159,7 @@ pub struct CallContext {
     pub idempotency_key: ::prost::alloc::string::String,
     /// Trace context, W3C `traceparent` and `tracestate`.
     #[prost(map = "string, string", tag = "3")]
-    pub trace: ::std::collections::HashMap<
-        ::prost::alloc::string::String,
-        ::prost::alloc::string::String,
-    >,
-}
-impl ::prost::Name for CallContext {
-    const NAME: &'static str = "CallContext";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.CallContext".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.CallContext".into()
-    }
+    pub trace: ::std::collections::HashMap<::prost::alloc::string::String, ::prost::alloc::string::String>,
 }
 /// What a stack is for. A stored plan is bound to it.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -294,16 +201,6 @@ pub struct Envelope {
     #[prost(string, tag = "12")]
     pub domain: ::prost::alloc::string::String,
 }
-impl ::prost::Name for Envelope {
-    const NAME: &'static str = "Envelope";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Envelope".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Envelope".into()
-    }
-}
 /// The provider's own block of the configuration, as it was written.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct TargetBlock {
@@ -313,16 +210,6 @@ pub struct TargetBlock {
     /// The block itself.
     #[prost(bytes = "vec", tag = "2")]
     pub content: ::prost::alloc::vec::Vec<u8>,
-}
-impl ::prost::Name for TargetBlock {
-    const NAME: &'static str = "TargetBlock";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.TargetBlock".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.TargetBlock".into()
-    }
 }
 /// The application that a stack runs.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -340,16 +227,6 @@ pub struct Application {
     #[prost(string, tag = "4")]
     pub web_runtime: ::prost::alloc::string::String,
 }
-impl ::prost::Name for Application {
-    const NAME: &'static str = "Application";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Application".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Application".into()
-    }
-}
 /// State that the provider wrote and the host keeps: handed back as it is.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 #[prost(skip_debug)]
@@ -363,16 +240,6 @@ pub struct ProviderState {
     /// The digest of `content`, so that damage is noticed without reading it.
     #[prost(bytes = "vec", tag = "3")]
     pub sha256: ::prost::alloc::vec::Vec<u8>,
-}
-impl ::prost::Name for ProviderState {
-    const NAME: &'static str = "ProviderState";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ProviderState".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ProviderState".into()
-    }
 }
 /// A plan as the host keeps it.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -404,16 +271,6 @@ pub struct StoredPlan {
     /// When it was made.
     #[prost(message, optional, tag = "9")]
     pub created_at: ::core::option::Option<::prost_types::Timestamp>,
-}
-impl ::prost::Name for StoredPlan {
-    const NAME: &'static str = "StoredPlan";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StoredPlan".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StoredPlan".into()
-    }
 }
 /// A value with its type.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -450,32 +307,12 @@ pub mod value {
         Map(super::MapValue),
     }
 }
-impl ::prost::Name for Value {
-    const NAME: &'static str = "Value";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Value".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Value".into()
-    }
-}
 /// Values in order.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListValue {
     /// The values.
     #[prost(message, repeated, tag = "1")]
     pub items: ::prost::alloc::vec::Vec<Value>,
-}
-impl ::prost::Name for ListValue {
-    const NAME: &'static str = "ListValue";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ListValue".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ListValue".into()
-    }
 }
 /// Values by name.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -484,16 +321,6 @@ pub struct MapValue {
     #[prost(map = "string, message", tag = "1")]
     pub entries: ::std::collections::HashMap<::prost::alloc::string::String, Value>,
 }
-impl ::prost::Name for MapValue {
-    const NAME: &'static str = "MapValue";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.MapValue".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.MapValue".into()
-    }
-}
 /// A secret that is nothing but bytes.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 #[prost(skip_debug)]
@@ -501,16 +328,6 @@ pub struct Secret {
     /// The secret itself.
     #[prost(bytes = "vec", tag = "1")]
     pub value: ::prost::alloc::vec::Vec<u8>,
-}
-impl ::prost::Name for Secret {
-    const NAME: &'static str = "Secret";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Secret".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Secret".into()
-    }
 }
 /// One error, packed into the details of the status.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -540,16 +357,6 @@ pub struct OperationError {
     #[prost(string, tag = "8")]
     pub reference: ::prost::alloc::string::String,
 }
-impl ::prost::Name for OperationError {
-    const NAME: &'static str = "OperationError";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OperationError".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OperationError".into()
-    }
-}
 /// One finding about a block of configuration.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Problem {
@@ -569,17 +376,7 @@ pub struct Problem {
 /// Nested message and enum types in `Problem`.
 pub mod problem {
     /// How much a finding weighs.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Severity {
         /// Never sent.
@@ -610,16 +407,6 @@ pub mod problem {
                 _ => None,
             }
         }
-    }
-}
-impl ::prost::Name for Problem {
-    const NAME: &'static str = "Problem";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Problem".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Problem".into()
     }
 }
 /// Every code there is, closed within a major version.
@@ -734,16 +521,6 @@ pub struct EventHead {
     #[prost(message, optional, tag = "2")]
     pub at: ::core::option::Option<::prost_types::Timestamp>,
 }
-impl ::prost::Name for EventHead {
-    const NAME: &'static str = "EventHead";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.EventHead".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.EventHead".into()
-    }
-}
 /// The operation has begun.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Started {
@@ -756,16 +533,6 @@ pub struct Started {
     /// The version of the provider that runs it.
     #[prost(string, tag = "3")]
     pub provider_version: ::prost::alloc::string::String,
-}
-impl ::prost::Name for Started {
-    const NAME: &'static str = "Started";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Started".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Started".into()
-    }
 }
 /// A step was made.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -792,17 +559,7 @@ pub struct Progress {
 /// Nested message and enum types in `Progress`.
 pub mod progress {
     /// What the operation is doing as a whole.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Phase {
         /// Not known.
@@ -843,17 +600,7 @@ pub mod progress {
         }
     }
     /// What is done to a resource.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Action {
         /// Not known.
@@ -906,16 +653,6 @@ pub mod progress {
         }
     }
 }
-impl ::prost::Name for Progress {
-    const NAME: &'static str = "Progress";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Progress".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Progress".into()
-    }
-}
 /// A line for the log.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LogLine {
@@ -938,17 +675,7 @@ pub struct LogLine {
 /// Nested message and enum types in `LogLine`.
 pub mod log_line {
     /// How much a line weighs.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Level {
         /// Not known.
@@ -993,16 +720,6 @@ pub mod log_line {
         }
     }
 }
-impl ::prost::Name for LogLine {
-    const NAME: &'static str = "LogLine";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.LogLine".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.LogLine".into()
-    }
-}
 /// Request of `DeployAppPhase`.
 #[derive(Clone, PartialEq, ::prost::Message)]
 #[prost(skip_debug)]
@@ -1023,28 +740,9 @@ pub struct DeployAppPhaseRequest {
     #[prost(bytes = "vec", tag = "5")]
     pub inputs: ::prost::alloc::vec::Vec<u8>,
 }
-impl ::prost::Name for DeployAppPhaseRequest {
-    const NAME: &'static str = "DeployAppPhaseRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DeployAppPhaseRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DeployAppPhaseRequest".into()
-    }
-}
 /// Result of `DeployAppPhase`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct DeployAppPhaseResult {}
-impl ::prost::Name for DeployAppPhaseResult {
-    const NAME: &'static str = "DeployAppPhaseResult";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DeployAppPhaseResult".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DeployAppPhaseResult".into()
-    }
+pub struct DeployAppPhaseResult {
 }
 /// An event of `DeployAppPhase`.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -1075,6 +773,344 @@ pub mod deploy_app_phase_event {
         Done(super::DeployAppPhaseResult),
     }
 }
+impl ::prost::Name for Version {
+    const NAME: &'static str = "Version";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Version".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Version".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Version {
+    const NAME: &'static str = "provider.v1.Version";
+}
+impl ::prost::Name for DescribeRequest {
+    const NAME: &'static str = "DescribeRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DescribeRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DescribeRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DescribeRequest {
+    const NAME: &'static str = "provider.v1.DescribeRequest";
+}
+impl ::prost::Name for DescribeResponse {
+    const NAME: &'static str = "DescribeResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DescribeResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DescribeResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DescribeResponse {
+    const NAME: &'static str = "provider.v1.DescribeResponse";
+}
+impl ::prost::Name for OperationSupport {
+    const NAME: &'static str = "OperationSupport";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OperationSupport".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OperationSupport".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OperationSupport {
+    const NAME: &'static str = "provider.v1.OperationSupport";
+}
+impl ::prost::Name for Runtime {
+    const NAME: &'static str = "Runtime";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Runtime".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Runtime".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Runtime {
+    const NAME: &'static str = "provider.v1.Runtime";
+}
+impl ::prost::Name for ConfigSchema {
+    const NAME: &'static str = "ConfigSchema";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ConfigSchema".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ConfigSchema".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ConfigSchema {
+    const NAME: &'static str = "provider.v1.ConfigSchema";
+}
+impl ::prost::Name for OutputDescriptor {
+    const NAME: &'static str = "OutputDescriptor";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OutputDescriptor".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OutputDescriptor".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OutputDescriptor {
+    const NAME: &'static str = "provider.v1.OutputDescriptor";
+}
+impl ::prost::Name for StateSupport {
+    const NAME: &'static str = "StateSupport";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StateSupport".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StateSupport".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StateSupport {
+    const NAME: &'static str = "provider.v1.StateSupport";
+}
+impl ::prost::Name for CallContext {
+    const NAME: &'static str = "CallContext";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.CallContext".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.CallContext".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for CallContext {
+    const NAME: &'static str = "provider.v1.CallContext";
+}
+impl ::prost::Name for Envelope {
+    const NAME: &'static str = "Envelope";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Envelope".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Envelope".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Envelope {
+    const NAME: &'static str = "provider.v1.Envelope";
+}
+impl ::prost::Name for TargetBlock {
+    const NAME: &'static str = "TargetBlock";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.TargetBlock".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.TargetBlock".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for TargetBlock {
+    const NAME: &'static str = "provider.v1.TargetBlock";
+}
+impl ::prost::Name for Application {
+    const NAME: &'static str = "Application";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Application".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Application".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Application {
+    const NAME: &'static str = "provider.v1.Application";
+}
+impl ::prost::Name for ProviderState {
+    const NAME: &'static str = "ProviderState";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ProviderState".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ProviderState".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ProviderState {
+    const NAME: &'static str = "provider.v1.ProviderState";
+}
+impl ::prost::Name for StoredPlan {
+    const NAME: &'static str = "StoredPlan";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StoredPlan".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StoredPlan".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StoredPlan {
+    const NAME: &'static str = "provider.v1.StoredPlan";
+}
+impl ::prost::Name for Value {
+    const NAME: &'static str = "Value";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Value".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Value".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Value {
+    const NAME: &'static str = "provider.v1.Value";
+}
+impl ::prost::Name for ListValue {
+    const NAME: &'static str = "ListValue";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ListValue".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ListValue".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ListValue {
+    const NAME: &'static str = "provider.v1.ListValue";
+}
+impl ::prost::Name for MapValue {
+    const NAME: &'static str = "MapValue";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.MapValue".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.MapValue".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for MapValue {
+    const NAME: &'static str = "provider.v1.MapValue";
+}
+impl ::prost::Name for Secret {
+    const NAME: &'static str = "Secret";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Secret".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Secret".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Secret {
+    const NAME: &'static str = "provider.v1.Secret";
+}
+impl ::prost::Name for OperationError {
+    const NAME: &'static str = "OperationError";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OperationError".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OperationError".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OperationError {
+    const NAME: &'static str = "provider.v1.OperationError";
+}
+impl ::prost::Name for Problem {
+    const NAME: &'static str = "Problem";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Problem".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Problem".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Problem {
+    const NAME: &'static str = "provider.v1.Problem";
+}
+impl ::prost::Name for EventHead {
+    const NAME: &'static str = "EventHead";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.EventHead".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.EventHead".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for EventHead {
+    const NAME: &'static str = "provider.v1.EventHead";
+}
+impl ::prost::Name for Started {
+    const NAME: &'static str = "Started";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Started".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Started".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Started {
+    const NAME: &'static str = "provider.v1.Started";
+}
+impl ::prost::Name for Progress {
+    const NAME: &'static str = "Progress";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Progress".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Progress".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Progress {
+    const NAME: &'static str = "provider.v1.Progress";
+}
+impl ::prost::Name for LogLine {
+    const NAME: &'static str = "LogLine";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.LogLine".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.LogLine".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for LogLine {
+    const NAME: &'static str = "provider.v1.LogLine";
+}
+impl ::prost::Name for DeployAppPhaseRequest {
+    const NAME: &'static str = "DeployAppPhaseRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DeployAppPhaseRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DeployAppPhaseRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DeployAppPhaseRequest {
+    const NAME: &'static str = "provider.v1.DeployAppPhaseRequest";
+}
+impl ::prost::Name for DeployAppPhaseResult {
+    const NAME: &'static str = "DeployAppPhaseResult";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DeployAppPhaseResult".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DeployAppPhaseResult".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DeployAppPhaseResult {
+    const NAME: &'static str = "provider.v1.DeployAppPhaseResult";
+}
 impl ::prost::Name for DeployAppPhaseEvent {
     const NAME: &'static str = "DeployAppPhaseEvent";
     const PACKAGE: &'static str = "provider.v1";
@@ -1084,84 +1120,6 @@ impl ::prost::Name for DeployAppPhaseEvent {
     fn type_url() -> ::prost::alloc::string::String {
         "type.googleapis.com/provider.v1.DeployAppPhaseEvent".into()
     }
-}
-impl ::counterpart_grpc::standard::details::Detail for Version {
-    const NAME: &'static str = "provider.v1.Version";
-}
-impl ::counterpart_grpc::standard::details::Detail for DescribeRequest {
-    const NAME: &'static str = "provider.v1.DescribeRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for DescribeResponse {
-    const NAME: &'static str = "provider.v1.DescribeResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for OperationSupport {
-    const NAME: &'static str = "provider.v1.OperationSupport";
-}
-impl ::counterpart_grpc::standard::details::Detail for Runtime {
-    const NAME: &'static str = "provider.v1.Runtime";
-}
-impl ::counterpart_grpc::standard::details::Detail for ConfigSchema {
-    const NAME: &'static str = "provider.v1.ConfigSchema";
-}
-impl ::counterpart_grpc::standard::details::Detail for OutputDescriptor {
-    const NAME: &'static str = "provider.v1.OutputDescriptor";
-}
-impl ::counterpart_grpc::standard::details::Detail for StateSupport {
-    const NAME: &'static str = "provider.v1.StateSupport";
-}
-impl ::counterpart_grpc::standard::details::Detail for CallContext {
-    const NAME: &'static str = "provider.v1.CallContext";
-}
-impl ::counterpart_grpc::standard::details::Detail for Envelope {
-    const NAME: &'static str = "provider.v1.Envelope";
-}
-impl ::counterpart_grpc::standard::details::Detail for TargetBlock {
-    const NAME: &'static str = "provider.v1.TargetBlock";
-}
-impl ::counterpart_grpc::standard::details::Detail for Application {
-    const NAME: &'static str = "provider.v1.Application";
-}
-impl ::counterpart_grpc::standard::details::Detail for ProviderState {
-    const NAME: &'static str = "provider.v1.ProviderState";
-}
-impl ::counterpart_grpc::standard::details::Detail for StoredPlan {
-    const NAME: &'static str = "provider.v1.StoredPlan";
-}
-impl ::counterpart_grpc::standard::details::Detail for Value {
-    const NAME: &'static str = "provider.v1.Value";
-}
-impl ::counterpart_grpc::standard::details::Detail for ListValue {
-    const NAME: &'static str = "provider.v1.ListValue";
-}
-impl ::counterpart_grpc::standard::details::Detail for MapValue {
-    const NAME: &'static str = "provider.v1.MapValue";
-}
-impl ::counterpart_grpc::standard::details::Detail for Secret {
-    const NAME: &'static str = "provider.v1.Secret";
-}
-impl ::counterpart_grpc::standard::details::Detail for OperationError {
-    const NAME: &'static str = "provider.v1.OperationError";
-}
-impl ::counterpart_grpc::standard::details::Detail for Problem {
-    const NAME: &'static str = "provider.v1.Problem";
-}
-impl ::counterpart_grpc::standard::details::Detail for EventHead {
-    const NAME: &'static str = "provider.v1.EventHead";
-}
-impl ::counterpart_grpc::standard::details::Detail for Started {
-    const NAME: &'static str = "provider.v1.Started";
-}
-impl ::counterpart_grpc::standard::details::Detail for Progress {
-    const NAME: &'static str = "provider.v1.Progress";
-}
-impl ::counterpart_grpc::standard::details::Detail for LogLine {
-    const NAME: &'static str = "provider.v1.LogLine";
-}
-impl ::counterpart_grpc::standard::details::Detail for DeployAppPhaseRequest {
-    const NAME: &'static str = "provider.v1.DeployAppPhaseRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for DeployAppPhaseResult {
-    const NAME: &'static str = "provider.v1.DeployAppPhaseResult";
 }
 impl ::counterpart_grpc::standard::details::Detail for DeployAppPhaseEvent {
     const NAME: &'static str = "provider.v1.DeployAppPhaseEvent";

@@ -14,16 +14,6 @@ pub struct Version {
     #[prost(uint32, tag = "2")]
     pub minor: u32,
 }
-impl ::prost::Name for Version {
-    const NAME: &'static str = "Version";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Version".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Version".into()
-    }
-}
 /// Describes the host.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct DescribeRequest {
@@ -33,16 +23,6 @@ pub struct DescribeRequest {
     /// Version of the host program.
     #[prost(string, tag = "2")]
     pub host_version: ::prost::alloc::string::String,
-}
-impl ::prost::Name for DescribeRequest {
-    const NAME: &'static str = "DescribeRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DescribeRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DescribeRequest".into()
-    }
 }
 /// Describes the provider.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -75,16 +55,6 @@ pub struct DescribeResponse {
     #[prost(string, repeated, tag = "9")]
     pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
-impl ::prost::Name for DescribeResponse {
-    const NAME: &'static str = "DescribeResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DescribeResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DescribeResponse".into()
-    }
-}
 /// A supported operation.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct OperationSupport {
@@ -95,16 +65,6 @@ pub struct OperationSupport {
     #[prost(message, optional, tag = "2")]
     pub version: ::core::option::Option<Version>,
 }
-impl ::prost::Name for OperationSupport {
-    const NAME: &'static str = "OperationSupport";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OperationSupport".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OperationSupport".into()
-    }
-}
 /// A runtime that stacks can run on.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Runtime {
@@ -114,16 +74,6 @@ pub struct Runtime {
     /// Support tier of the runtime.
     #[prost(enumeration = "Tier", tag = "2")]
     pub tier: i32,
-}
-impl ::prost::Name for Runtime {
-    const NAME: &'static str = "Runtime";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Runtime".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Runtime".into()
-    }
 }
 /// Schema of a block of the configuration.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -138,16 +88,6 @@ pub struct ConfigSchema {
     #[prost(bytes = "vec", tag = "3")]
     pub sha256: ::prost::alloc::vec::Vec<u8>,
 }
-impl ::prost::Name for ConfigSchema {
-    const NAME: &'static str = "ConfigSchema";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ConfigSchema".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ConfigSchema".into()
-    }
-}
 /// An output that a stack can have.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct OutputDescriptor {
@@ -161,16 +101,6 @@ pub struct OutputDescriptor {
     #[prost(string, tag = "3")]
     pub description: ::prost::alloc::string::String,
 }
-impl ::prost::Name for OutputDescriptor {
-    const NAME: &'static str = "OutputDescriptor";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OutputDescriptor".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OutputDescriptor".into()
-    }
-}
 /// Formats of stored state that a provider supports.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StateSupport {
@@ -180,16 +110,6 @@ pub struct StateSupport {
     /// Oldest version of the format that the provider can read.
     #[prost(uint32, tag = "2")]
     pub reads_from: u32,
-}
-impl ::prost::Name for StateSupport {
-    const NAME: &'static str = "StateSupport";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StateSupport".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StateSupport".into()
-    }
 }
 /// Support tier of a runtime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
@@ -239,20 +159,7 @@ pub struct CallContext {
     pub idempotency_key: ::prost::alloc::string::String,
     /// Trace context: W3C `traceparent` and `tracestate`.
     #[prost(map = "string, string", tag = "3")]
-    pub trace: ::std::collections::HashMap<
-        ::prost::alloc::string::String,
-        ::prost::alloc::string::String,
-    >,
-}
-impl ::prost::Name for CallContext {
-    const NAME: &'static str = "CallContext";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.CallContext".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.CallContext".into()
-    }
+    pub trace: ::std::collections::HashMap<::prost::alloc::string::String, ::prost::alloc::string::String>,
 }
 /// The purpose and settings of a stack. A stored plan is only valid for the envelope that it was
 /// made for.
@@ -295,16 +202,6 @@ pub struct Envelope {
     #[prost(string, tag = "12")]
     pub domain: ::prost::alloc::string::String,
 }
-impl ::prost::Name for Envelope {
-    const NAME: &'static str = "Envelope";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Envelope".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Envelope".into()
-    }
-}
 /// The provider's block of the configuration, unchanged.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct TargetBlock {
@@ -314,16 +211,6 @@ pub struct TargetBlock {
     /// Content of the block.
     #[prost(bytes = "vec", tag = "2")]
     pub content: ::prost::alloc::vec::Vec<u8>,
-}
-impl ::prost::Name for TargetBlock {
-    const NAME: &'static str = "TargetBlock";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.TargetBlock".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.TargetBlock".into()
-    }
 }
 /// The application that a stack runs.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -341,16 +228,6 @@ pub struct Application {
     #[prost(string, tag = "4")]
     pub web_runtime: ::prost::alloc::string::String,
 }
-impl ::prost::Name for Application {
-    const NAME: &'static str = "Application";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Application".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Application".into()
-    }
-}
 /// State that the host stores for the provider and returns unchanged.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 #[prost(skip_debug)]
@@ -364,16 +241,6 @@ pub struct ProviderState {
     /// SHA-256 digest of `content`, to detect damage.
     #[prost(bytes = "vec", tag = "3")]
     pub sha256: ::prost::alloc::vec::Vec<u8>,
-}
-impl ::prost::Name for ProviderState {
-    const NAME: &'static str = "ProviderState";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ProviderState".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ProviderState".into()
-    }
 }
 /// A plan, as the host stores it.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -405,16 +272,6 @@ pub struct StoredPlan {
     /// Time at which the plan was created.
     #[prost(message, optional, tag = "9")]
     pub created_at: ::core::option::Option<::prost_types::Timestamp>,
-}
-impl ::prost::Name for StoredPlan {
-    const NAME: &'static str = "StoredPlan";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StoredPlan".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StoredPlan".into()
-    }
 }
 /// A typed value.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -451,32 +308,12 @@ pub mod value {
         Map(super::MapValue),
     }
 }
-impl ::prost::Name for Value {
-    const NAME: &'static str = "Value";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Value".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Value".into()
-    }
-}
 /// A list of values.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListValue {
     /// The values.
     #[prost(message, repeated, tag = "1")]
     pub items: ::prost::alloc::vec::Vec<Value>,
-}
-impl ::prost::Name for ListValue {
-    const NAME: &'static str = "ListValue";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ListValue".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ListValue".into()
-    }
 }
 /// A map of values.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -485,16 +322,6 @@ pub struct MapValue {
     #[prost(map = "string, message", tag = "1")]
     pub entries: ::std::collections::HashMap<::prost::alloc::string::String, Value>,
 }
-impl ::prost::Name for MapValue {
-    const NAME: &'static str = "MapValue";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.MapValue".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.MapValue".into()
-    }
-}
 /// A secret.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 #[prost(skip_debug)]
@@ -502,16 +329,6 @@ pub struct Secret {
     /// The secret in plain text.
     #[prost(bytes = "vec", tag = "1")]
     pub value: ::prost::alloc::vec::Vec<u8>,
-}
-impl ::prost::Name for Secret {
-    const NAME: &'static str = "Secret";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Secret".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Secret".into()
-    }
 }
 /// Sequence number and time of an event.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
@@ -522,16 +339,6 @@ pub struct EventHead {
     /// Time of the event.
     #[prost(message, optional, tag = "2")]
     pub at: ::core::option::Option<::prost_types::Timestamp>,
-}
-impl ::prost::Name for EventHead {
-    const NAME: &'static str = "EventHead";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.EventHead".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.EventHead".into()
-    }
 }
 /// The operation has started.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -545,16 +352,6 @@ pub struct Started {
     /// Version of the provider.
     #[prost(string, tag = "3")]
     pub provider_version: ::prost::alloc::string::String,
-}
-impl ::prost::Name for Started {
-    const NAME: &'static str = "Started";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Started".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Started".into()
-    }
 }
 /// Progress of the operation.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -581,17 +378,7 @@ pub struct Progress {
 /// Nested message and enum types in `Progress`.
 pub mod progress {
     /// Phase of the operation.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Phase {
         /// Unknown.
@@ -632,17 +419,7 @@ pub mod progress {
         }
     }
     /// Action on a resource.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Action {
         /// Unknown.
@@ -695,16 +472,6 @@ pub mod progress {
         }
     }
 }
-impl ::prost::Name for Progress {
-    const NAME: &'static str = "Progress";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Progress".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Progress".into()
-    }
-}
 /// A line of the log.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LogLine {
@@ -727,17 +494,7 @@ pub struct LogLine {
 /// Nested message and enum types in `LogLine`.
 pub mod log_line {
     /// Level of a line.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Level {
         /// Unknown.
@@ -782,16 +539,6 @@ pub mod log_line {
         }
     }
 }
-impl ::prost::Name for LogLine {
-    const NAME: &'static str = "LogLine";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.LogLine".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.LogLine".into()
-    }
-}
 /// Requests the status of a stack.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StatusRequest {
@@ -801,16 +548,6 @@ pub struct StatusRequest {
     /// Plan of the stack.
     #[prost(message, optional, tag = "2")]
     pub plan: ::core::option::Option<StoredPlan>,
-}
-impl ::prost::Name for StatusRequest {
-    const NAME: &'static str = "StatusRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StatusRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StatusRequest".into()
-    }
 }
 /// Status of a stack.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -827,16 +564,6 @@ pub struct StatusResponse {
     /// Time of the observation.
     #[prost(message, optional, tag = "4")]
     pub observed_at: ::core::option::Option<::prost_types::Timestamp>,
-}
-impl ::prost::Name for StatusResponse {
-    const NAME: &'static str = "StatusResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StatusResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StatusResponse".into()
-    }
 }
 /// Health of a part of the stack.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -857,16 +584,6 @@ pub struct Check {
     #[prost(string, tag = "5")]
     pub detail: ::prost::alloc::string::String,
 }
-impl ::prost::Name for Check {
-    const NAME: &'static str = "Check";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Check".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Check".into()
-    }
-}
 /// A lock on a stack.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StackLock {
@@ -879,16 +596,6 @@ pub struct StackLock {
     /// Reason for the lock.
     #[prost(string, tag = "3")]
     pub reason: ::prost::alloc::string::String,
-}
-impl ::prost::Name for StackLock {
-    const NAME: &'static str = "StackLock";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StackLock".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StackLock".into()
-    }
 }
 /// Requests the logs of a workload.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -918,16 +625,6 @@ pub struct LogsRequest {
     #[prost(bool, tag = "8")]
     pub follow: bool,
 }
-impl ::prost::Name for LogsRequest {
-    const NAME: &'static str = "LogsRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.LogsRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.LogsRequest".into()
-    }
-}
 /// An event of `Logs`.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct LogsEvent {
@@ -954,16 +651,6 @@ pub mod logs_event {
         Done(super::LogsDone),
     }
 }
-impl ::prost::Name for LogsEvent {
-    const NAME: &'static str = "LogsEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.LogsEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.LogsEvent".into()
-    }
-}
 /// An entry of a workload's log.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WorkloadLog {
@@ -986,16 +673,6 @@ pub struct WorkloadLog {
     #[prost(message, optional, tag = "6")]
     pub ingested_at: ::core::option::Option<::prost_types::Timestamp>,
 }
-impl ::prost::Name for WorkloadLog {
-    const NAME: &'static str = "WorkloadLog";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.WorkloadLog".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.WorkloadLog".into()
-    }
-}
 /// Summary of the entries that were read.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct LogsDone {
@@ -1009,16 +686,6 @@ pub struct LogsDone {
     #[prost(bool, tag = "3")]
     pub truncated: bool,
 }
-impl ::prost::Name for LogsDone {
-    const NAME: &'static str = "LogsDone";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.LogsDone".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.LogsDone".into()
-    }
-}
 /// A source that could not be read.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct SourceFailure {
@@ -1028,16 +695,6 @@ pub struct SourceFailure {
     /// Reason for the failure.
     #[prost(string, tag = "2")]
     pub reason: ::prost::alloc::string::String,
-}
-impl ::prost::Name for SourceFailure {
-    const NAME: &'static str = "SourceFailure";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.SourceFailure".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.SourceFailure".into()
-    }
 }
 /// Input for a command. Only the first message is `start`.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1066,16 +723,6 @@ pub mod exec_input {
         /// Signal to send to the command.
         #[prost(int32, tag = "5")]
         Signal(i32),
-    }
-}
-impl ::prost::Name for ExecInput {
-    const NAME: &'static str = "ExecInput";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ExecInput".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ExecInput".into()
     }
 }
 /// The command to run.
@@ -1109,16 +756,6 @@ pub struct ExecStart {
     #[prost(bool, tag = "9")]
     pub wait_for_ready: bool,
 }
-impl ::prost::Name for ExecStart {
-    const NAME: &'static str = "ExecStart";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ExecStart".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ExecStart".into()
-    }
-}
 /// Size of a terminal.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct TerminalSize {
@@ -1128,16 +765,6 @@ pub struct TerminalSize {
     /// Number of rows.
     #[prost(uint32, tag = "2")]
     pub rows: u32,
-}
-impl ::prost::Name for TerminalSize {
-    const NAME: &'static str = "TerminalSize";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.TerminalSize".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.TerminalSize".into()
-    }
 }
 /// An event of `Exec`.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -1168,16 +795,6 @@ pub mod exec_event {
         Done(super::ExecDone),
     }
 }
-impl ::prost::Name for ExecEvent {
-    const NAME: &'static str = "ExecEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ExecEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ExecEvent".into()
-    }
-}
 /// Result of a command.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ExecDone {
@@ -1187,16 +804,6 @@ pub struct ExecDone {
     /// Signal that ended the command, if any.
     #[prost(int32, optional, tag = "2")]
     pub signal: ::core::option::Option<i32>,
-}
-impl ::prost::Name for ExecDone {
-    const NAME: &'static str = "ExecDone";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ExecDone".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ExecDone".into()
-    }
 }
 /// Requests short-lived credentials.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -1211,32 +818,12 @@ pub struct RefreshCredentialsRequest {
     #[prost(string, repeated, tag = "3")]
     pub audiences: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
-impl ::prost::Name for RefreshCredentialsRequest {
-    const NAME: &'static str = "RefreshCredentialsRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RefreshCredentialsRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RefreshCredentialsRequest".into()
-    }
-}
 /// New credentials.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct RefreshCredentialsResponse {
     /// A credential for each audience.
     #[prost(message, repeated, tag = "1")]
     pub credentials: ::prost::alloc::vec::Vec<Credential>,
-}
-impl ::prost::Name for RefreshCredentialsResponse {
-    const NAME: &'static str = "RefreshCredentialsResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RefreshCredentialsResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RefreshCredentialsResponse".into()
-    }
 }
 /// A credential.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -1253,16 +840,6 @@ pub struct Credential {
     /// Time at which it expires.
     #[prost(message, optional, tag = "4")]
     pub expires_at: ::core::option::Option<::prost_types::Timestamp>,
-}
-impl ::prost::Name for Credential {
-    const NAME: &'static str = "Credential";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Credential".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Credential".into()
-    }
 }
 /// Health of a stack or one of its parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
@@ -1314,32 +891,12 @@ pub struct OutputsRequest {
     #[prost(string, repeated, tag = "3")]
     pub keys: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
-impl ::prost::Name for OutputsRequest {
-    const NAME: &'static str = "OutputsRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OutputsRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OutputsRequest".into()
-    }
-}
 /// Outputs with their values, including secrets.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct OutputsResponse {
     /// Outputs by name.
     #[prost(map = "string, message", tag = "1")]
     pub outputs: ::std::collections::HashMap<::prost::alloc::string::String, Output>,
-}
-impl ::prost::Name for OutputsResponse {
-    const NAME: &'static str = "OutputsResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OutputsResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OutputsResponse".into()
-    }
 }
 /// An output.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1361,16 +918,6 @@ pub mod output {
         Secret(super::SecretOutput),
     }
 }
-impl ::prost::Name for Output {
-    const NAME: &'static str = "Output";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Output".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Output".into()
-    }
-}
 /// A secret value.
 #[derive(Clone, PartialEq, ::prost::Message)]
 #[prost(skip_debug)]
@@ -1379,35 +926,12 @@ pub struct SecretOutput {
     #[prost(message, optional, tag = "1")]
     pub value: ::core::option::Option<Value>,
 }
-impl ::prost::Name for SecretOutput {
-    const NAME: &'static str = "SecretOutput";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.SecretOutput".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.SecretOutput".into()
-    }
-}
 /// Outputs without secrets, for display.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct RedactedOutputsResponse {
     /// Outputs by name.
     #[prost(map = "string, message", tag = "1")]
-    pub outputs: ::std::collections::HashMap<
-        ::prost::alloc::string::String,
-        RedactedOutput,
-    >,
-}
-impl ::prost::Name for RedactedOutputsResponse {
-    const NAME: &'static str = "RedactedOutputsResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RedactedOutputsResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RedactedOutputsResponse".into()
-    }
+    pub outputs: ::std::collections::HashMap<::prost::alloc::string::String, RedactedOutput>,
 }
 /// An output, for display.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1429,32 +953,12 @@ pub mod redacted_output {
         Redacted(super::Redacted),
     }
 }
-impl ::prost::Name for RedactedOutput {
-    const NAME: &'static str = "RedactedOutput";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RedactedOutput".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RedactedOutput".into()
-    }
-}
 /// Placeholder for a secret value.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Redacted {
     /// Whether the output has a value.
     #[prost(bool, tag = "1")]
     pub present: bool,
-}
-impl ::prost::Name for Redacted {
-    const NAME: &'static str = "Redacted";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Redacted".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Redacted".into()
-    }
 }
 /// An error, sent in the details of the gRPC status.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1484,16 +988,6 @@ pub struct OperationError {
     #[prost(string, tag = "8")]
     pub reference: ::prost::alloc::string::String,
 }
-impl ::prost::Name for OperationError {
-    const NAME: &'static str = "OperationError";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OperationError".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OperationError".into()
-    }
-}
 /// A problem in a block of the configuration.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Problem {
@@ -1513,17 +1007,7 @@ pub struct Problem {
 /// Nested message and enum types in `Problem`.
 pub mod problem {
     /// Severity of a problem.
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
     #[repr(i32)]
     pub enum Severity {
         /// Never sent.
@@ -1554,16 +1038,6 @@ pub mod problem {
                 _ => None,
             }
         }
-    }
-}
-impl ::prost::Name for Problem {
-    const NAME: &'static str = "Problem";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.Problem".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.Problem".into()
     }
 }
 /// All error codes. New ones are only added in a new major version.
@@ -1679,32 +1153,12 @@ pub struct ValidateConfigRequest {
     #[prost(string, tag = "2")]
     pub runtime: ::prost::alloc::string::String,
 }
-impl ::prost::Name for ValidateConfigRequest {
-    const NAME: &'static str = "ValidateConfigRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ValidateConfigRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ValidateConfigRequest".into()
-    }
-}
 /// Problems of a block. The block is valid if none of them is an error.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ValidateConfigResponse {
     /// All problems.
     #[prost(message, repeated, tag = "1")]
     pub problems: ::prost::alloc::vec::Vec<Problem>,
-}
-impl ::prost::Name for ValidateConfigResponse {
-    const NAME: &'static str = "ValidateConfigResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ValidateConfigResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ValidateConfigResponse".into()
-    }
 }
 /// Requests a plan.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1734,16 +1188,6 @@ pub struct PlanRequest {
     #[prost(message, optional, tag = "8")]
     pub prior_state: ::core::option::Option<ProviderState>,
 }
-impl ::prost::Name for PlanRequest {
-    const NAME: &'static str = "PlanRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.PlanRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.PlanRequest".into()
-    }
-}
 /// A plan with its costs and warnings.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PlanResponse {
@@ -1756,16 +1200,6 @@ pub struct PlanResponse {
     /// Problems that do not prevent the plan.
     #[prost(message, repeated, tag = "3")]
     pub warnings: ::prost::alloc::vec::Vec<Problem>,
-}
-impl ::prost::Name for PlanResponse {
-    const NAME: &'static str = "PlanResponse";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.PlanResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.PlanResponse".into()
-    }
 }
 /// An expected item of the cloud's bill.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1786,16 +1220,6 @@ pub struct CostInput {
     #[prost(string, tag = "5")]
     pub resource: ::prost::alloc::string::String,
 }
-impl ::prost::Name for CostInput {
-    const NAME: &'static str = "CostInput";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.CostInput".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.CostInput".into()
-    }
-}
 /// Requests a backup.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct BackupRequest {
@@ -1814,16 +1238,6 @@ pub struct BackupRequest {
     /// Time after which the backups can be deleted.
     #[prost(message, optional, tag = "5")]
     pub expires_at: ::core::option::Option<::prost_types::Timestamp>,
-}
-impl ::prost::Name for BackupRequest {
-    const NAME: &'static str = "BackupRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.BackupRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.BackupRequest".into()
-    }
 }
 /// A backup.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -1847,32 +1261,12 @@ pub struct BackupItem {
     #[prost(message, optional, tag = "6")]
     pub taken_at: ::core::option::Option<::prost_types::Timestamp>,
 }
-impl ::prost::Name for BackupItem {
-    const NAME: &'static str = "BackupItem";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.BackupItem".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.BackupItem".into()
-    }
-}
 /// Result of a backup.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct BackupResult {
     /// The backups.
     #[prost(message, repeated, tag = "1")]
     pub items: ::prost::alloc::vec::Vec<BackupItem>,
-}
-impl ::prost::Name for BackupResult {
-    const NAME: &'static str = "BackupResult";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.BackupResult".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.BackupResult".into()
-    }
 }
 /// Requests a restore.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1893,16 +1287,6 @@ pub struct RestoreRequest {
     #[prost(bool, tag = "5")]
     pub verify_only: bool,
 }
-impl ::prost::Name for RestoreRequest {
-    const NAME: &'static str = "RestoreRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RestoreRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RestoreRequest".into()
-    }
-}
 /// Result of a restore.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct RestoreResult {
@@ -1912,16 +1296,6 @@ pub struct RestoreResult {
     /// New state of the provider.
     #[prost(message, optional, tag = "2")]
     pub state: ::core::option::Option<ProviderState>,
-}
-impl ::prost::Name for RestoreResult {
-    const NAME: &'static str = "RestoreResult";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RestoreResult".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RestoreResult".into()
-    }
 }
 /// Requests a teardown.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -1945,16 +1319,6 @@ pub struct TeardownRequest {
     #[prost(bool, tag = "6")]
     pub dry_run: bool,
 }
-impl ::prost::Name for TeardownRequest {
-    const NAME: &'static str = "TeardownRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.TeardownRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.TeardownRequest".into()
-    }
-}
 /// A resource with the marker.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct OwnedResource {
@@ -1971,16 +1335,6 @@ pub struct OwnedResource {
     #[prost(bool, tag = "4")]
     pub protected: bool,
 }
-impl ::prost::Name for OwnedResource {
-    const NAME: &'static str = "OwnedResource";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.OwnedResource".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.OwnedResource".into()
-    }
-}
 /// Result of a teardown.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct TeardownResult {
@@ -1990,16 +1344,6 @@ pub struct TeardownResult {
     /// Remaining resources.
     #[prost(message, repeated, tag = "2")]
     pub left: ::prost::alloc::vec::Vec<OwnedResource>,
-}
-impl ::prost::Name for TeardownResult {
-    const NAME: &'static str = "TeardownResult";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.TeardownResult".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.TeardownResult".into()
-    }
 }
 /// An event of `Backup`.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -2028,16 +1372,6 @@ pub mod backup_event {
         /// The result, sent as the last event.
         #[prost(message, tag = "5")]
         Done(super::BackupResult),
-    }
-}
-impl ::prost::Name for BackupEvent {
-    const NAME: &'static str = "BackupEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.BackupEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.BackupEvent".into()
     }
 }
 /// An event of `Restore`.
@@ -2069,16 +1403,6 @@ pub mod restore_event {
         Done(super::RestoreResult),
     }
 }
-impl ::prost::Name for RestoreEvent {
-    const NAME: &'static str = "RestoreEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.RestoreEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.RestoreEvent".into()
-    }
-}
 /// An event of `Teardown`.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct TeardownEvent {
@@ -2106,16 +1430,6 @@ pub mod teardown_event {
         /// The result, sent as the last event.
         #[prost(message, tag = "5")]
         Done(super::TeardownResult),
-    }
-}
-impl ::prost::Name for TeardownEvent {
-    const NAME: &'static str = "TeardownEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.TeardownEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.TeardownEvent".into()
     }
 }
 /// Class of data in a backup.
@@ -2175,16 +1489,6 @@ pub struct StackRequest {
     #[prost(message, optional, tag = "4")]
     pub ownership: ::core::option::Option<PreviewOwnership>,
 }
-impl ::prost::Name for StackRequest {
-    const NAME: &'static str = "StackRequest";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StackRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StackRequest".into()
-    }
-}
 /// Ownership of a preview environment.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct PreviewOwnership {
@@ -2197,16 +1501,6 @@ pub struct PreviewOwnership {
     /// Reference to the change that is previewed.
     #[prost(string, tag = "3")]
     pub change_reference: ::prost::alloc::string::String,
-}
-impl ::prost::Name for PreviewOwnership {
-    const NAME: &'static str = "PreviewOwnership";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.PreviewOwnership".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.PreviewOwnership".into()
-    }
 }
 /// Number of resources for each action.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
@@ -2227,16 +1521,6 @@ pub struct ChangeCounts {
     #[prost(uint32, tag = "5")]
     pub same: u32,
 }
-impl ::prost::Name for ChangeCounts {
-    const NAME: &'static str = "ChangeCounts";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ChangeCounts".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ChangeCounts".into()
-    }
-}
 /// A change to a resource.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ResourceChange {
@@ -2253,16 +1537,6 @@ pub struct ResourceChange {
     #[prost(string, repeated, tag = "4")]
     pub changed_paths: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
-impl ::prost::Name for ResourceChange {
-    const NAME: &'static str = "ResourceChange";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ResourceChange".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ResourceChange".into()
-    }
-}
 /// The changes that `Apply` would make.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ChangeReport {
@@ -2276,16 +1550,6 @@ pub struct ChangeReport {
     #[prost(bool, tag = "3")]
     pub truncated: bool,
 }
-impl ::prost::Name for ChangeReport {
-    const NAME: &'static str = "ChangeReport";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ChangeReport".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ChangeReport".into()
-    }
-}
 /// Result of an operation on a stack.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct StackResult {
@@ -2298,16 +1562,6 @@ pub struct StackResult {
     /// Problems that should be reviewed.
     #[prost(message, repeated, tag = "3")]
     pub warnings: ::prost::alloc::vec::Vec<Problem>,
-}
-impl ::prost::Name for StackResult {
-    const NAME: &'static str = "StackResult";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.StackResult".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.StackResult".into()
-    }
 }
 /// An event of `Preview`.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -2336,16 +1590,6 @@ pub mod preview_event {
         /// The result, sent as the last event.
         #[prost(message, tag = "5")]
         Done(super::ChangeReport),
-    }
-}
-impl ::prost::Name for PreviewEvent {
-    const NAME: &'static str = "PreviewEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.PreviewEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.PreviewEvent".into()
     }
 }
 /// An event of `Apply`.
@@ -2377,16 +1621,6 @@ pub mod apply_event {
         Done(super::StackResult),
     }
 }
-impl ::prost::Name for ApplyEvent {
-    const NAME: &'static str = "ApplyEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.ApplyEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.ApplyEvent".into()
-    }
-}
 /// An event of `Destroy`.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct DestroyEvent {
@@ -2414,16 +1648,6 @@ pub mod destroy_event {
         /// The result, sent as the last event.
         #[prost(message, tag = "5")]
         Done(super::StackResult),
-    }
-}
-impl ::prost::Name for DestroyEvent {
-    const NAME: &'static str = "DestroyEvent";
-    const PACKAGE: &'static str = "provider.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.v1.DestroyEvent".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.v1.DestroyEvent".into()
     }
 }
 /// An event of `Refresh`.
@@ -2455,6 +1679,955 @@ pub mod refresh_event {
         Done(super::StackResult),
     }
 }
+impl ::prost::Name for Version {
+    const NAME: &'static str = "Version";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Version".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Version".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Version {
+    const NAME: &'static str = "provider.v1.Version";
+}
+impl ::prost::Name for DescribeRequest {
+    const NAME: &'static str = "DescribeRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DescribeRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DescribeRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DescribeRequest {
+    const NAME: &'static str = "provider.v1.DescribeRequest";
+}
+impl ::prost::Name for DescribeResponse {
+    const NAME: &'static str = "DescribeResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DescribeResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DescribeResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DescribeResponse {
+    const NAME: &'static str = "provider.v1.DescribeResponse";
+}
+impl ::prost::Name for OperationSupport {
+    const NAME: &'static str = "OperationSupport";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OperationSupport".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OperationSupport".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OperationSupport {
+    const NAME: &'static str = "provider.v1.OperationSupport";
+}
+impl ::prost::Name for Runtime {
+    const NAME: &'static str = "Runtime";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Runtime".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Runtime".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Runtime {
+    const NAME: &'static str = "provider.v1.Runtime";
+}
+impl ::prost::Name for ConfigSchema {
+    const NAME: &'static str = "ConfigSchema";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ConfigSchema".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ConfigSchema".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ConfigSchema {
+    const NAME: &'static str = "provider.v1.ConfigSchema";
+}
+impl ::prost::Name for OutputDescriptor {
+    const NAME: &'static str = "OutputDescriptor";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OutputDescriptor".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OutputDescriptor".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OutputDescriptor {
+    const NAME: &'static str = "provider.v1.OutputDescriptor";
+}
+impl ::prost::Name for StateSupport {
+    const NAME: &'static str = "StateSupport";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StateSupport".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StateSupport".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StateSupport {
+    const NAME: &'static str = "provider.v1.StateSupport";
+}
+impl ::prost::Name for CallContext {
+    const NAME: &'static str = "CallContext";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.CallContext".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.CallContext".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for CallContext {
+    const NAME: &'static str = "provider.v1.CallContext";
+}
+impl ::prost::Name for Envelope {
+    const NAME: &'static str = "Envelope";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Envelope".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Envelope".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Envelope {
+    const NAME: &'static str = "provider.v1.Envelope";
+}
+impl ::prost::Name for TargetBlock {
+    const NAME: &'static str = "TargetBlock";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.TargetBlock".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.TargetBlock".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for TargetBlock {
+    const NAME: &'static str = "provider.v1.TargetBlock";
+}
+impl ::prost::Name for Application {
+    const NAME: &'static str = "Application";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Application".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Application".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Application {
+    const NAME: &'static str = "provider.v1.Application";
+}
+impl ::prost::Name for ProviderState {
+    const NAME: &'static str = "ProviderState";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ProviderState".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ProviderState".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ProviderState {
+    const NAME: &'static str = "provider.v1.ProviderState";
+}
+impl ::prost::Name for StoredPlan {
+    const NAME: &'static str = "StoredPlan";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StoredPlan".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StoredPlan".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StoredPlan {
+    const NAME: &'static str = "provider.v1.StoredPlan";
+}
+impl ::prost::Name for Value {
+    const NAME: &'static str = "Value";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Value".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Value".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Value {
+    const NAME: &'static str = "provider.v1.Value";
+}
+impl ::prost::Name for ListValue {
+    const NAME: &'static str = "ListValue";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ListValue".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ListValue".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ListValue {
+    const NAME: &'static str = "provider.v1.ListValue";
+}
+impl ::prost::Name for MapValue {
+    const NAME: &'static str = "MapValue";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.MapValue".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.MapValue".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for MapValue {
+    const NAME: &'static str = "provider.v1.MapValue";
+}
+impl ::prost::Name for Secret {
+    const NAME: &'static str = "Secret";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Secret".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Secret".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Secret {
+    const NAME: &'static str = "provider.v1.Secret";
+}
+impl ::prost::Name for EventHead {
+    const NAME: &'static str = "EventHead";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.EventHead".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.EventHead".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for EventHead {
+    const NAME: &'static str = "provider.v1.EventHead";
+}
+impl ::prost::Name for Started {
+    const NAME: &'static str = "Started";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Started".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Started".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Started {
+    const NAME: &'static str = "provider.v1.Started";
+}
+impl ::prost::Name for Progress {
+    const NAME: &'static str = "Progress";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Progress".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Progress".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Progress {
+    const NAME: &'static str = "provider.v1.Progress";
+}
+impl ::prost::Name for LogLine {
+    const NAME: &'static str = "LogLine";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.LogLine".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.LogLine".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for LogLine {
+    const NAME: &'static str = "provider.v1.LogLine";
+}
+impl ::prost::Name for StatusRequest {
+    const NAME: &'static str = "StatusRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StatusRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StatusRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StatusRequest {
+    const NAME: &'static str = "provider.v1.StatusRequest";
+}
+impl ::prost::Name for StatusResponse {
+    const NAME: &'static str = "StatusResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StatusResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StatusResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StatusResponse {
+    const NAME: &'static str = "provider.v1.StatusResponse";
+}
+impl ::prost::Name for Check {
+    const NAME: &'static str = "Check";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Check".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Check".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Check {
+    const NAME: &'static str = "provider.v1.Check";
+}
+impl ::prost::Name for StackLock {
+    const NAME: &'static str = "StackLock";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StackLock".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StackLock".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StackLock {
+    const NAME: &'static str = "provider.v1.StackLock";
+}
+impl ::prost::Name for LogsRequest {
+    const NAME: &'static str = "LogsRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.LogsRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.LogsRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for LogsRequest {
+    const NAME: &'static str = "provider.v1.LogsRequest";
+}
+impl ::prost::Name for LogsEvent {
+    const NAME: &'static str = "LogsEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.LogsEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.LogsEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for LogsEvent {
+    const NAME: &'static str = "provider.v1.LogsEvent";
+}
+impl ::prost::Name for WorkloadLog {
+    const NAME: &'static str = "WorkloadLog";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.WorkloadLog".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.WorkloadLog".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for WorkloadLog {
+    const NAME: &'static str = "provider.v1.WorkloadLog";
+}
+impl ::prost::Name for LogsDone {
+    const NAME: &'static str = "LogsDone";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.LogsDone".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.LogsDone".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for LogsDone {
+    const NAME: &'static str = "provider.v1.LogsDone";
+}
+impl ::prost::Name for SourceFailure {
+    const NAME: &'static str = "SourceFailure";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.SourceFailure".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.SourceFailure".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for SourceFailure {
+    const NAME: &'static str = "provider.v1.SourceFailure";
+}
+impl ::prost::Name for ExecInput {
+    const NAME: &'static str = "ExecInput";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ExecInput".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ExecInput".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ExecInput {
+    const NAME: &'static str = "provider.v1.ExecInput";
+}
+impl ::prost::Name for ExecStart {
+    const NAME: &'static str = "ExecStart";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ExecStart".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ExecStart".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ExecStart {
+    const NAME: &'static str = "provider.v1.ExecStart";
+}
+impl ::prost::Name for TerminalSize {
+    const NAME: &'static str = "TerminalSize";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.TerminalSize".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.TerminalSize".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for TerminalSize {
+    const NAME: &'static str = "provider.v1.TerminalSize";
+}
+impl ::prost::Name for ExecEvent {
+    const NAME: &'static str = "ExecEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ExecEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ExecEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ExecEvent {
+    const NAME: &'static str = "provider.v1.ExecEvent";
+}
+impl ::prost::Name for ExecDone {
+    const NAME: &'static str = "ExecDone";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ExecDone".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ExecDone".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ExecDone {
+    const NAME: &'static str = "provider.v1.ExecDone";
+}
+impl ::prost::Name for RefreshCredentialsRequest {
+    const NAME: &'static str = "RefreshCredentialsRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RefreshCredentialsRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RefreshCredentialsRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RefreshCredentialsRequest {
+    const NAME: &'static str = "provider.v1.RefreshCredentialsRequest";
+}
+impl ::prost::Name for RefreshCredentialsResponse {
+    const NAME: &'static str = "RefreshCredentialsResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RefreshCredentialsResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RefreshCredentialsResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RefreshCredentialsResponse {
+    const NAME: &'static str = "provider.v1.RefreshCredentialsResponse";
+}
+impl ::prost::Name for Credential {
+    const NAME: &'static str = "Credential";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Credential".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Credential".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Credential {
+    const NAME: &'static str = "provider.v1.Credential";
+}
+impl ::prost::Name for OutputsRequest {
+    const NAME: &'static str = "OutputsRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OutputsRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OutputsRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OutputsRequest {
+    const NAME: &'static str = "provider.v1.OutputsRequest";
+}
+impl ::prost::Name for OutputsResponse {
+    const NAME: &'static str = "OutputsResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OutputsResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OutputsResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OutputsResponse {
+    const NAME: &'static str = "provider.v1.OutputsResponse";
+}
+impl ::prost::Name for Output {
+    const NAME: &'static str = "Output";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Output".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Output".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Output {
+    const NAME: &'static str = "provider.v1.Output";
+}
+impl ::prost::Name for SecretOutput {
+    const NAME: &'static str = "SecretOutput";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.SecretOutput".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.SecretOutput".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for SecretOutput {
+    const NAME: &'static str = "provider.v1.SecretOutput";
+}
+impl ::prost::Name for RedactedOutputsResponse {
+    const NAME: &'static str = "RedactedOutputsResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RedactedOutputsResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RedactedOutputsResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RedactedOutputsResponse {
+    const NAME: &'static str = "provider.v1.RedactedOutputsResponse";
+}
+impl ::prost::Name for RedactedOutput {
+    const NAME: &'static str = "RedactedOutput";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RedactedOutput".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RedactedOutput".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RedactedOutput {
+    const NAME: &'static str = "provider.v1.RedactedOutput";
+}
+impl ::prost::Name for Redacted {
+    const NAME: &'static str = "Redacted";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Redacted".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Redacted".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Redacted {
+    const NAME: &'static str = "provider.v1.Redacted";
+}
+impl ::prost::Name for OperationError {
+    const NAME: &'static str = "OperationError";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OperationError".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OperationError".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OperationError {
+    const NAME: &'static str = "provider.v1.OperationError";
+}
+impl ::prost::Name for Problem {
+    const NAME: &'static str = "Problem";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.Problem".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.Problem".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for Problem {
+    const NAME: &'static str = "provider.v1.Problem";
+}
+impl ::prost::Name for ValidateConfigRequest {
+    const NAME: &'static str = "ValidateConfigRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ValidateConfigRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ValidateConfigRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ValidateConfigRequest {
+    const NAME: &'static str = "provider.v1.ValidateConfigRequest";
+}
+impl ::prost::Name for ValidateConfigResponse {
+    const NAME: &'static str = "ValidateConfigResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ValidateConfigResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ValidateConfigResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ValidateConfigResponse {
+    const NAME: &'static str = "provider.v1.ValidateConfigResponse";
+}
+impl ::prost::Name for PlanRequest {
+    const NAME: &'static str = "PlanRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.PlanRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.PlanRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for PlanRequest {
+    const NAME: &'static str = "provider.v1.PlanRequest";
+}
+impl ::prost::Name for PlanResponse {
+    const NAME: &'static str = "PlanResponse";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.PlanResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.PlanResponse".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for PlanResponse {
+    const NAME: &'static str = "provider.v1.PlanResponse";
+}
+impl ::prost::Name for CostInput {
+    const NAME: &'static str = "CostInput";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.CostInput".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.CostInput".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for CostInput {
+    const NAME: &'static str = "provider.v1.CostInput";
+}
+impl ::prost::Name for BackupRequest {
+    const NAME: &'static str = "BackupRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.BackupRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.BackupRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for BackupRequest {
+    const NAME: &'static str = "provider.v1.BackupRequest";
+}
+impl ::prost::Name for BackupItem {
+    const NAME: &'static str = "BackupItem";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.BackupItem".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.BackupItem".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for BackupItem {
+    const NAME: &'static str = "provider.v1.BackupItem";
+}
+impl ::prost::Name for BackupResult {
+    const NAME: &'static str = "BackupResult";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.BackupResult".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.BackupResult".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for BackupResult {
+    const NAME: &'static str = "provider.v1.BackupResult";
+}
+impl ::prost::Name for RestoreRequest {
+    const NAME: &'static str = "RestoreRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RestoreRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RestoreRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RestoreRequest {
+    const NAME: &'static str = "provider.v1.RestoreRequest";
+}
+impl ::prost::Name for RestoreResult {
+    const NAME: &'static str = "RestoreResult";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RestoreResult".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RestoreResult".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RestoreResult {
+    const NAME: &'static str = "provider.v1.RestoreResult";
+}
+impl ::prost::Name for TeardownRequest {
+    const NAME: &'static str = "TeardownRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.TeardownRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.TeardownRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for TeardownRequest {
+    const NAME: &'static str = "provider.v1.TeardownRequest";
+}
+impl ::prost::Name for OwnedResource {
+    const NAME: &'static str = "OwnedResource";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.OwnedResource".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.OwnedResource".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for OwnedResource {
+    const NAME: &'static str = "provider.v1.OwnedResource";
+}
+impl ::prost::Name for TeardownResult {
+    const NAME: &'static str = "TeardownResult";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.TeardownResult".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.TeardownResult".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for TeardownResult {
+    const NAME: &'static str = "provider.v1.TeardownResult";
+}
+impl ::prost::Name for BackupEvent {
+    const NAME: &'static str = "BackupEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.BackupEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.BackupEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for BackupEvent {
+    const NAME: &'static str = "provider.v1.BackupEvent";
+}
+impl ::prost::Name for RestoreEvent {
+    const NAME: &'static str = "RestoreEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.RestoreEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.RestoreEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for RestoreEvent {
+    const NAME: &'static str = "provider.v1.RestoreEvent";
+}
+impl ::prost::Name for TeardownEvent {
+    const NAME: &'static str = "TeardownEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.TeardownEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.TeardownEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for TeardownEvent {
+    const NAME: &'static str = "provider.v1.TeardownEvent";
+}
+impl ::prost::Name for StackRequest {
+    const NAME: &'static str = "StackRequest";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StackRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StackRequest".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StackRequest {
+    const NAME: &'static str = "provider.v1.StackRequest";
+}
+impl ::prost::Name for PreviewOwnership {
+    const NAME: &'static str = "PreviewOwnership";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.PreviewOwnership".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.PreviewOwnership".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for PreviewOwnership {
+    const NAME: &'static str = "provider.v1.PreviewOwnership";
+}
+impl ::prost::Name for ChangeCounts {
+    const NAME: &'static str = "ChangeCounts";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ChangeCounts".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ChangeCounts".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ChangeCounts {
+    const NAME: &'static str = "provider.v1.ChangeCounts";
+}
+impl ::prost::Name for ResourceChange {
+    const NAME: &'static str = "ResourceChange";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ResourceChange".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ResourceChange".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ResourceChange {
+    const NAME: &'static str = "provider.v1.ResourceChange";
+}
+impl ::prost::Name for ChangeReport {
+    const NAME: &'static str = "ChangeReport";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ChangeReport".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ChangeReport".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ChangeReport {
+    const NAME: &'static str = "provider.v1.ChangeReport";
+}
+impl ::prost::Name for StackResult {
+    const NAME: &'static str = "StackResult";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.StackResult".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.StackResult".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for StackResult {
+    const NAME: &'static str = "provider.v1.StackResult";
+}
+impl ::prost::Name for PreviewEvent {
+    const NAME: &'static str = "PreviewEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.PreviewEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.PreviewEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for PreviewEvent {
+    const NAME: &'static str = "provider.v1.PreviewEvent";
+}
+impl ::prost::Name for ApplyEvent {
+    const NAME: &'static str = "ApplyEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.ApplyEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.ApplyEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for ApplyEvent {
+    const NAME: &'static str = "provider.v1.ApplyEvent";
+}
+impl ::prost::Name for DestroyEvent {
+    const NAME: &'static str = "DestroyEvent";
+    const PACKAGE: &'static str = "provider.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.v1.DestroyEvent".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.v1.DestroyEvent".into()
+    }
+}
+impl ::counterpart_grpc::standard::details::Detail for DestroyEvent {
+    const NAME: &'static str = "provider.v1.DestroyEvent";
+}
 impl ::prost::Name for RefreshEvent {
     const NAME: &'static str = "RefreshEvent";
     const PACKAGE: &'static str = "provider.v1";
@@ -2464,225 +2637,6 @@ impl ::prost::Name for RefreshEvent {
     fn type_url() -> ::prost::alloc::string::String {
         "type.googleapis.com/provider.v1.RefreshEvent".into()
     }
-}
-impl ::counterpart_grpc::standard::details::Detail for Version {
-    const NAME: &'static str = "provider.v1.Version";
-}
-impl ::counterpart_grpc::standard::details::Detail for DescribeRequest {
-    const NAME: &'static str = "provider.v1.DescribeRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for DescribeResponse {
-    const NAME: &'static str = "provider.v1.DescribeResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for OperationSupport {
-    const NAME: &'static str = "provider.v1.OperationSupport";
-}
-impl ::counterpart_grpc::standard::details::Detail for Runtime {
-    const NAME: &'static str = "provider.v1.Runtime";
-}
-impl ::counterpart_grpc::standard::details::Detail for ConfigSchema {
-    const NAME: &'static str = "provider.v1.ConfigSchema";
-}
-impl ::counterpart_grpc::standard::details::Detail for OutputDescriptor {
-    const NAME: &'static str = "provider.v1.OutputDescriptor";
-}
-impl ::counterpart_grpc::standard::details::Detail for StateSupport {
-    const NAME: &'static str = "provider.v1.StateSupport";
-}
-impl ::counterpart_grpc::standard::details::Detail for CallContext {
-    const NAME: &'static str = "provider.v1.CallContext";
-}
-impl ::counterpart_grpc::standard::details::Detail for Envelope {
-    const NAME: &'static str = "provider.v1.Envelope";
-}
-impl ::counterpart_grpc::standard::details::Detail for TargetBlock {
-    const NAME: &'static str = "provider.v1.TargetBlock";
-}
-impl ::counterpart_grpc::standard::details::Detail for Application {
-    const NAME: &'static str = "provider.v1.Application";
-}
-impl ::counterpart_grpc::standard::details::Detail for ProviderState {
-    const NAME: &'static str = "provider.v1.ProviderState";
-}
-impl ::counterpart_grpc::standard::details::Detail for StoredPlan {
-    const NAME: &'static str = "provider.v1.StoredPlan";
-}
-impl ::counterpart_grpc::standard::details::Detail for Value {
-    const NAME: &'static str = "provider.v1.Value";
-}
-impl ::counterpart_grpc::standard::details::Detail for ListValue {
-    const NAME: &'static str = "provider.v1.ListValue";
-}
-impl ::counterpart_grpc::standard::details::Detail for MapValue {
-    const NAME: &'static str = "provider.v1.MapValue";
-}
-impl ::counterpart_grpc::standard::details::Detail for Secret {
-    const NAME: &'static str = "provider.v1.Secret";
-}
-impl ::counterpart_grpc::standard::details::Detail for EventHead {
-    const NAME: &'static str = "provider.v1.EventHead";
-}
-impl ::counterpart_grpc::standard::details::Detail for Started {
-    const NAME: &'static str = "provider.v1.Started";
-}
-impl ::counterpart_grpc::standard::details::Detail for Progress {
-    const NAME: &'static str = "provider.v1.Progress";
-}
-impl ::counterpart_grpc::standard::details::Detail for LogLine {
-    const NAME: &'static str = "provider.v1.LogLine";
-}
-impl ::counterpart_grpc::standard::details::Detail for StatusRequest {
-    const NAME: &'static str = "provider.v1.StatusRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for StatusResponse {
-    const NAME: &'static str = "provider.v1.StatusResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for Check {
-    const NAME: &'static str = "provider.v1.Check";
-}
-impl ::counterpart_grpc::standard::details::Detail for StackLock {
-    const NAME: &'static str = "provider.v1.StackLock";
-}
-impl ::counterpart_grpc::standard::details::Detail for LogsRequest {
-    const NAME: &'static str = "provider.v1.LogsRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for LogsEvent {
-    const NAME: &'static str = "provider.v1.LogsEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for WorkloadLog {
-    const NAME: &'static str = "provider.v1.WorkloadLog";
-}
-impl ::counterpart_grpc::standard::details::Detail for LogsDone {
-    const NAME: &'static str = "provider.v1.LogsDone";
-}
-impl ::counterpart_grpc::standard::details::Detail for SourceFailure {
-    const NAME: &'static str = "provider.v1.SourceFailure";
-}
-impl ::counterpart_grpc::standard::details::Detail for ExecInput {
-    const NAME: &'static str = "provider.v1.ExecInput";
-}
-impl ::counterpart_grpc::standard::details::Detail for ExecStart {
-    const NAME: &'static str = "provider.v1.ExecStart";
-}
-impl ::counterpart_grpc::standard::details::Detail for TerminalSize {
-    const NAME: &'static str = "provider.v1.TerminalSize";
-}
-impl ::counterpart_grpc::standard::details::Detail for ExecEvent {
-    const NAME: &'static str = "provider.v1.ExecEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for ExecDone {
-    const NAME: &'static str = "provider.v1.ExecDone";
-}
-impl ::counterpart_grpc::standard::details::Detail for RefreshCredentialsRequest {
-    const NAME: &'static str = "provider.v1.RefreshCredentialsRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for RefreshCredentialsResponse {
-    const NAME: &'static str = "provider.v1.RefreshCredentialsResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for Credential {
-    const NAME: &'static str = "provider.v1.Credential";
-}
-impl ::counterpart_grpc::standard::details::Detail for OutputsRequest {
-    const NAME: &'static str = "provider.v1.OutputsRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for OutputsResponse {
-    const NAME: &'static str = "provider.v1.OutputsResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for Output {
-    const NAME: &'static str = "provider.v1.Output";
-}
-impl ::counterpart_grpc::standard::details::Detail for SecretOutput {
-    const NAME: &'static str = "provider.v1.SecretOutput";
-}
-impl ::counterpart_grpc::standard::details::Detail for RedactedOutputsResponse {
-    const NAME: &'static str = "provider.v1.RedactedOutputsResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for RedactedOutput {
-    const NAME: &'static str = "provider.v1.RedactedOutput";
-}
-impl ::counterpart_grpc::standard::details::Detail for Redacted {
-    const NAME: &'static str = "provider.v1.Redacted";
-}
-impl ::counterpart_grpc::standard::details::Detail for OperationError {
-    const NAME: &'static str = "provider.v1.OperationError";
-}
-impl ::counterpart_grpc::standard::details::Detail for Problem {
-    const NAME: &'static str = "provider.v1.Problem";
-}
-impl ::counterpart_grpc::standard::details::Detail for ValidateConfigRequest {
-    const NAME: &'static str = "provider.v1.ValidateConfigRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for ValidateConfigResponse {
-    const NAME: &'static str = "provider.v1.ValidateConfigResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for PlanRequest {
-    const NAME: &'static str = "provider.v1.PlanRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for PlanResponse {
-    const NAME: &'static str = "provider.v1.PlanResponse";
-}
-impl ::counterpart_grpc::standard::details::Detail for CostInput {
-    const NAME: &'static str = "provider.v1.CostInput";
-}
-impl ::counterpart_grpc::standard::details::Detail for BackupRequest {
-    const NAME: &'static str = "provider.v1.BackupRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for BackupItem {
-    const NAME: &'static str = "provider.v1.BackupItem";
-}
-impl ::counterpart_grpc::standard::details::Detail for BackupResult {
-    const NAME: &'static str = "provider.v1.BackupResult";
-}
-impl ::counterpart_grpc::standard::details::Detail for RestoreRequest {
-    const NAME: &'static str = "provider.v1.RestoreRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for RestoreResult {
-    const NAME: &'static str = "provider.v1.RestoreResult";
-}
-impl ::counterpart_grpc::standard::details::Detail for TeardownRequest {
-    const NAME: &'static str = "provider.v1.TeardownRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for OwnedResource {
-    const NAME: &'static str = "provider.v1.OwnedResource";
-}
-impl ::counterpart_grpc::standard::details::Detail for TeardownResult {
-    const NAME: &'static str = "provider.v1.TeardownResult";
-}
-impl ::counterpart_grpc::standard::details::Detail for BackupEvent {
-    const NAME: &'static str = "provider.v1.BackupEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for RestoreEvent {
-    const NAME: &'static str = "provider.v1.RestoreEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for TeardownEvent {
-    const NAME: &'static str = "provider.v1.TeardownEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for StackRequest {
-    const NAME: &'static str = "provider.v1.StackRequest";
-}
-impl ::counterpart_grpc::standard::details::Detail for PreviewOwnership {
-    const NAME: &'static str = "provider.v1.PreviewOwnership";
-}
-impl ::counterpart_grpc::standard::details::Detail for ChangeCounts {
-    const NAME: &'static str = "provider.v1.ChangeCounts";
-}
-impl ::counterpart_grpc::standard::details::Detail for ResourceChange {
-    const NAME: &'static str = "provider.v1.ResourceChange";
-}
-impl ::counterpart_grpc::standard::details::Detail for ChangeReport {
-    const NAME: &'static str = "provider.v1.ChangeReport";
-}
-impl ::counterpart_grpc::standard::details::Detail for StackResult {
-    const NAME: &'static str = "provider.v1.StackResult";
-}
-impl ::counterpart_grpc::standard::details::Detail for PreviewEvent {
-    const NAME: &'static str = "provider.v1.PreviewEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for ApplyEvent {
-    const NAME: &'static str = "provider.v1.ApplyEvent";
-}
-impl ::counterpart_grpc::standard::details::Detail for DestroyEvent {
-    const NAME: &'static str = "provider.v1.DestroyEvent";
 }
 impl ::counterpart_grpc::standard::details::Detail for RefreshEvent {
     const NAME: &'static str = "provider.v1.RefreshEvent";

@@ -141,6 +141,22 @@ fn messages_implement_name_with_or_without_the_option() {
 }
 
 #[test]
+fn the_most_specific_path_gives_the_domain() {
+    let prost = Prost::new()
+        .type_name_domain(".shop", "package.test")
+        .type_name_domain(".shop.v1.Order", "order.test")
+        .type_name_domain("Line", "line.test");
+    let code = generate(&shop("domains").prost(prost)).unwrap();
+    for url in
+        ["package.test/shop.v1.Money", "order.test/shop.v1.Order", "line.test/shop.v1.Order.Line"]
+    {
+        assert!(code.contains(&format!("\"{url}\"")), "{url}: {code}");
+    }
+    let packages = code.matches("const PACKAGE: &'static str = \"shop.v1\";");
+    assert_eq!(packages.count(), 4, "{code}");
+}
+
+#[test]
 fn types_that_derive_serde_do_not_also_get_proto_json() {
     let lacking = |prost: Prost| {
         let code = generate(&shop("serde").prost(prost)).unwrap();

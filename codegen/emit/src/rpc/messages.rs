@@ -9,10 +9,10 @@ use prost_types::{DescriptorProto, EnumDescriptorProto, FileDescriptorSet};
 
 use super::comments::Comments;
 use super::folder::{file_stem, path, sheet};
+use super::name_impls::name_impls;
 use super::{Input, aliases, redacted, rust_type, stand_ins};
 use crate::context::outline::{FieldOutline, Outline, TypeOutline};
 use crate::options::File;
-use crate::print::{NO_WRAP, Sheet, literal, template};
 
 /// A package's module, with its code and submodules.
 #[derive(Default)]
@@ -48,7 +48,7 @@ pub(super) fn message_files(
             &texts.remove(&Module::from_protobuf_package_name(&package.name)).unwrap_or_default();
     }
     if input.contract.prost.has_type_names {
-        root.text += &detail_impls(input.contract);
+        root.text += &name_impls(input.contract);
     }
     let mut files = Vec::new();
     print_module(input, &comments, "types", &root, &mut files);
@@ -93,8 +93,8 @@ fn run_prost(
     mut set: FileDescriptorSet,
 ) -> Result<HashMap<Module, String>, String> {
     let mut config = Config::new();
-    // prost indents its code anyway. Reformatting it would only wrap long lines, and take a third
-    // of the time for Temporal's API.
+    // Reformatting would take a third of the time for Temporal's API. prost indents its code
+    // anyway, apart from its `Name` implementations, so `name_impls` prints those.
     config.format(false);
     config.skip_debug(redacted::messages_with_secrets(contract));
     apply_settings(&mut config, &contract.prost);
@@ -136,12 +136,6 @@ fn apply_settings(config: &mut Config, settings: &ProstSettings) {
     for PathSetting { path, value } in &settings.field_attributes {
         config.field_attribute(path, value);
     }
-    for PathSetting { path, value } in &settings.type_name_domains {
-        config.type_name_domain([path], value);
-    }
-    if settings.has_type_names {
-        config.enable_type_names();
-    }
 }
 
 /// Returns the full names of the top-level types that are neither generated nor extern.
@@ -164,25 +158,6 @@ fn unused_types(contract: &Contract, set: &FileDescriptorSet) -> Vec<String> {
         unused.extend(full_names.filter(|name| !provided.contains(name.as_str())));
     }
     unused
-}
-
-/// Implements `Detail` for every message, so that it can be attached to an error. The orphan rule
-/// prevents a generated crate's users from doing that.
-fn detail_impls(contract: &Contract) -> String {
-    let mut sheet = Sheet::default();
-    for message in &contract.messages {
-        let ty = &message.name.rust;
-        let name = literal::string(&message.name.wire);
-        template!(
-            sheet,
-            "
-            impl ::counterpart_grpc::standard::details::Detail for {ty} {{
-                const NAME: &'static str = {name};{NO_WRAP}
-            }}
-            "
-        );
-    }
-    sheet.finish()
 }
 
 fn print_module(

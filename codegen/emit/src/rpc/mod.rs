@@ -5,7 +5,7 @@
 //!
 //! - `service` generates an ordinary service, and `strict` one that uses Counterpart's options.
 //! - `messages` runs prost, with help from `aliases`, `comments` and `stand_ins`. `json`,
-//!   `redacted` and `validation` implement additional traits for its types.
+//!   `name_impls`, `redacted` and `validation` implement additional traits for its types.
 //! - `root`, `manifest`, `descriptors` and `field_guards` generate the rest of the crate.
 
 mod aliases;
@@ -17,6 +17,7 @@ mod folder;
 mod json;
 mod manifest;
 mod messages;
+mod name_impls;
 mod page;
 mod redacted;
 mod root;

@@ -6,23 +6,93 @@
 
 pub mod provider;
 
+impl ::prost::Name for provider::checkpoints::v1::WatchRequest {
+    const NAME: &'static str = "WatchRequest";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.WatchRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.WatchRequest".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::WatchRequest {
     const NAME: &'static str = "provider.checkpoints.v1.WatchRequest";
+}
+impl ::prost::Name for provider::checkpoints::v1::WatchResponse {
+    const NAME: &'static str = "WatchResponse";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.WatchResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.WatchResponse".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::WatchResponse {
     const NAME: &'static str = "provider.checkpoints.v1.WatchResponse";
 }
+impl ::prost::Name for provider::checkpoints::v1::Checkpoint {
+    const NAME: &'static str = "Checkpoint";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.Checkpoint".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.Checkpoint".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::Checkpoint {
     const NAME: &'static str = "provider.checkpoints.v1.Checkpoint";
+}
+impl ::prost::Name for provider::checkpoints::v1::AcknowledgeRequest {
+    const NAME: &'static str = "AcknowledgeRequest";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.AcknowledgeRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.AcknowledgeRequest".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::AcknowledgeRequest {
     const NAME: &'static str = "provider.checkpoints.v1.AcknowledgeRequest";
 }
+impl ::prost::Name for provider::checkpoints::v1::AcknowledgeResponse {
+    const NAME: &'static str = "AcknowledgeResponse";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.AcknowledgeResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.AcknowledgeResponse".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::AcknowledgeResponse {
     const NAME: &'static str = "provider.checkpoints.v1.AcknowledgeResponse";
 }
+impl ::prost::Name for provider::checkpoints::v1::DrainRequest {
+    const NAME: &'static str = "DrainRequest";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.DrainRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.DrainRequest".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::DrainRequest {
     const NAME: &'static str = "provider.checkpoints.v1.DrainRequest";
+}
+impl ::prost::Name for provider::checkpoints::v1::DrainResponse {
+    const NAME: &'static str = "DrainResponse";
+    const PACKAGE: &'static str = "provider.checkpoints.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "provider.checkpoints.v1.DrainResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/provider.checkpoints.v1.DrainResponse".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for provider::checkpoints::v1::DrainResponse {
     const NAME: &'static str = "provider.checkpoints.v1.DrainResponse";

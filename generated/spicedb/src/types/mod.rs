@@ -6,71 +6,301 @@
 
 pub mod authzed;
 
+impl ::prost::Name for authzed::api::v1::Object {
+    const NAME: &'static str = "Object";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Object".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Object".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Object {
     const NAME: &'static str = "authzed.api.v1.Object";
+}
+impl ::prost::Name for authzed::api::v1::Subject {
+    const NAME: &'static str = "Subject";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Subject".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Subject".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Subject {
     const NAME: &'static str = "authzed.api.v1.Subject";
 }
+impl ::prost::Name for authzed::api::v1::Relationship {
+    const NAME: &'static str = "Relationship";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Relationship".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Relationship".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Relationship {
     const NAME: &'static str = "authzed.api.v1.Relationship";
+}
+impl ::prost::Name for authzed::api::v1::Revision {
+    const NAME: &'static str = "Revision";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Revision".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Revision".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Revision {
     const NAME: &'static str = "authzed.api.v1.Revision";
 }
+impl ::prost::Name for authzed::api::v1::Freshness {
+    const NAME: &'static str = "Freshness";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Freshness".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Freshness".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Freshness {
     const NAME: &'static str = "authzed.api.v1.Freshness";
+}
+impl ::prost::Name for authzed::api::v1::Filter {
+    const NAME: &'static str = "Filter";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Filter".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Filter".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Filter {
     const NAME: &'static str = "authzed.api.v1.Filter";
 }
+impl ::prost::Name for authzed::api::v1::SubjectFilter {
+    const NAME: &'static str = "SubjectFilter";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.SubjectFilter".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.SubjectFilter".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::SubjectFilter {
     const NAME: &'static str = "authzed.api.v1.SubjectFilter";
+}
+impl ::prost::Name for authzed::api::v1::CheckRequest {
+    const NAME: &'static str = "CheckRequest";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.CheckRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.CheckRequest".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckRequest {
     const NAME: &'static str = "authzed.api.v1.CheckRequest";
 }
+impl ::prost::Name for authzed::api::v1::Check {
+    const NAME: &'static str = "Check";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Check".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Check".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Check {
     const NAME: &'static str = "authzed.api.v1.Check";
+}
+impl ::prost::Name for authzed::api::v1::CheckResponse {
+    const NAME: &'static str = "CheckResponse";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.CheckResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.CheckResponse".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckResponse {
     const NAME: &'static str = "authzed.api.v1.CheckResponse";
 }
+impl ::prost::Name for authzed::api::v1::CheckResult {
+    const NAME: &'static str = "CheckResult";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.CheckResult".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.CheckResult".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckResult {
     const NAME: &'static str = "authzed.api.v1.CheckResult";
+}
+impl ::prost::Name for authzed::api::v1::Decision {
+    const NAME: &'static str = "Decision";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Decision".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Decision".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Decision {
     const NAME: &'static str = "authzed.api.v1.Decision";
 }
+impl ::prost::Name for authzed::api::v1::CheckFailure {
+    const NAME: &'static str = "CheckFailure";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.CheckFailure".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.CheckFailure".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::CheckFailure {
     const NAME: &'static str = "authzed.api.v1.CheckFailure";
+}
+impl ::prost::Name for authzed::api::v1::WriteRequest {
+    const NAME: &'static str = "WriteRequest";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.WriteRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.WriteRequest".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteRequest {
     const NAME: &'static str = "authzed.api.v1.WriteRequest";
 }
+impl ::prost::Name for authzed::api::v1::Update {
+    const NAME: &'static str = "Update";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Update".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Update".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Update {
     const NAME: &'static str = "authzed.api.v1.Update";
+}
+impl ::prost::Name for authzed::api::v1::Condition {
+    const NAME: &'static str = "Condition";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.Condition".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.Condition".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::Condition {
     const NAME: &'static str = "authzed.api.v1.Condition";
 }
+impl ::prost::Name for authzed::api::v1::WriteResponse {
+    const NAME: &'static str = "WriteResponse";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.WriteResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.WriteResponse".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteResponse {
     const NAME: &'static str = "authzed.api.v1.WriteResponse";
+}
+impl ::prost::Name for authzed::api::v1::ReadRequest {
+    const NAME: &'static str = "ReadRequest";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.ReadRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.ReadRequest".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadRequest {
     const NAME: &'static str = "authzed.api.v1.ReadRequest";
 }
+impl ::prost::Name for authzed::api::v1::ReadResponse {
+    const NAME: &'static str = "ReadResponse";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.ReadResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.ReadResponse".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadResponse {
     const NAME: &'static str = "authzed.api.v1.ReadResponse";
+}
+impl ::prost::Name for authzed::api::v1::ReadSchemaRequest {
+    const NAME: &'static str = "ReadSchemaRequest";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.ReadSchemaRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.ReadSchemaRequest".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadSchemaRequest {
     const NAME: &'static str = "authzed.api.v1.ReadSchemaRequest";
 }
+impl ::prost::Name for authzed::api::v1::ReadSchemaResponse {
+    const NAME: &'static str = "ReadSchemaResponse";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.ReadSchemaResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.ReadSchemaResponse".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::ReadSchemaResponse {
     const NAME: &'static str = "authzed.api.v1.ReadSchemaResponse";
 }
+impl ::prost::Name for authzed::api::v1::WriteSchemaRequest {
+    const NAME: &'static str = "WriteSchemaRequest";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.WriteSchemaRequest".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.WriteSchemaRequest".into()
+    }
+}
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteSchemaRequest {
     const NAME: &'static str = "authzed.api.v1.WriteSchemaRequest";
+}
+impl ::prost::Name for authzed::api::v1::WriteSchemaResponse {
+    const NAME: &'static str = "WriteSchemaResponse";
+    const PACKAGE: &'static str = "authzed.api.v1";
+    fn full_name() -> ::prost::alloc::string::String {
+        "authzed.api.v1.WriteSchemaResponse".into()
+    }
+    fn type_url() -> ::prost::alloc::string::String {
+        "type.googleapis.com/authzed.api.v1.WriteSchemaResponse".into()
+    }
 }
 impl ::counterpart_grpc::standard::details::Detail for authzed::api::v1::WriteSchemaResponse {
     const NAME: &'static str = "authzed.api.v1.WriteSchemaResponse";

@@ -6,16 +6,7 @@
 
 /// Request of `Watch`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct WatchRequest {}
-impl ::prost::Name for WatchRequest {
-    const NAME: &'static str = "WatchRequest";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.WatchRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.WatchRequest".into()
-    }
+pub struct WatchRequest {
 }
 /// A message in the response of `Watch`.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -24,16 +15,6 @@ pub struct WatchResponse {
     /// now on.
     #[prost(message, optional, tag = "1")]
     pub checkpoint: ::core::option::Option<Checkpoint>,
-}
-impl ::prost::Name for WatchResponse {
-    const NAME: &'static str = "WatchResponse";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.WatchResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.WatchResponse".into()
-    }
 }
 /// The complete state of a stack during `Apply`, `Destroy`, `Refresh` or `Restore`.
 ///
@@ -58,16 +39,6 @@ pub struct Checkpoint {
     #[prost(bytes = "vec", tag = "5")]
     pub sha256: ::prost::alloc::vec::Vec<u8>,
 }
-impl ::prost::Name for Checkpoint {
-    const NAME: &'static str = "Checkpoint";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.Checkpoint".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.Checkpoint".into()
-    }
-}
 /// Request of `Acknowledge`.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct AcknowledgeRequest {
@@ -79,52 +50,15 @@ pub struct AcknowledgeRequest {
     #[prost(string, optional, tag = "2")]
     pub failure: ::core::option::Option<::prost::alloc::string::String>,
 }
-impl ::prost::Name for AcknowledgeRequest {
-    const NAME: &'static str = "AcknowledgeRequest";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.AcknowledgeRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.AcknowledgeRequest".into()
-    }
-}
 /// Response of `Acknowledge`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct AcknowledgeResponse {}
-impl ::prost::Name for AcknowledgeResponse {
-    const NAME: &'static str = "AcknowledgeResponse";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.AcknowledgeResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.AcknowledgeResponse".into()
-    }
+pub struct AcknowledgeResponse {
 }
 /// Request of `Drain`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct DrainRequest {}
-impl ::prost::Name for DrainRequest {
-    const NAME: &'static str = "DrainRequest";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.DrainRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.DrainRequest".into()
-    }
+pub struct DrainRequest {
 }
 /// Response of `Drain`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct DrainResponse {}
-impl ::prost::Name for DrainResponse {
-    const NAME: &'static str = "DrainResponse";
-    const PACKAGE: &'static str = "provider.checkpoints.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "provider.checkpoints.v1.DrainResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/provider.checkpoints.v1.DrainResponse".into()
-    }
+pub struct DrainResponse {
 }

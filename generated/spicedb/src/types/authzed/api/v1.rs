@@ -12,16 +12,6 @@ pub struct Object {
     #[prost(string, tag = "2")]
     pub id: ::prost::alloc::string::String,
 }
-impl ::prost::Name for Object {
-    const NAME: &'static str = "Object";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Object".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Object".into()
-    }
-}
 /// `type:id`, or `type:id#relation` if `relation` is not empty.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Subject {
@@ -29,16 +19,6 @@ pub struct Subject {
     pub object: ::core::option::Option<Object>,
     #[prost(string, tag = "2")]
     pub relation: ::prost::alloc::string::String,
-}
-impl ::prost::Name for Subject {
-    const NAME: &'static str = "Subject";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Subject".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Subject".into()
-    }
 }
 /// `object#relation@subject`
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -50,31 +30,11 @@ pub struct Relationship {
     #[prost(message, optional, tag = "3")]
     pub subject: ::core::option::Option<Subject>,
 }
-impl ::prost::Name for Relationship {
-    const NAME: &'static str = "Relationship";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Relationship".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Relationship".into()
-    }
-}
 /// A point in the history of the stored data.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Revision {
     #[prost(string, tag = "1")]
     pub token: ::prost::alloc::string::String,
-}
-impl ::prost::Name for Revision {
-    const NAME: &'static str = "Revision";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Revision".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Revision".into()
-    }
 }
 /// Which writes a request has to see.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -94,16 +54,6 @@ pub mod freshness {
         Newest(bool),
     }
 }
-impl ::prost::Name for Freshness {
-    const NAME: &'static str = "Freshness";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Freshness".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Freshness".into()
-    }
-}
 /// Selects relationships. An empty field matches everything.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Filter {
@@ -116,16 +66,6 @@ pub struct Filter {
     #[prost(message, optional, tag = "4")]
     pub subject: ::core::option::Option<SubjectFilter>,
 }
-impl ::prost::Name for Filter {
-    const NAME: &'static str = "Filter";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Filter".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Filter".into()
-    }
-}
 /// Selects the subjects of a type, or one of them.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct SubjectFilter {
@@ -134,32 +74,12 @@ pub struct SubjectFilter {
     #[prost(string, tag = "2")]
     pub id: ::prost::alloc::string::String,
 }
-impl ::prost::Name for SubjectFilter {
-    const NAME: &'static str = "SubjectFilter";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.SubjectFilter".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.SubjectFilter".into()
-    }
-}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CheckRequest {
     #[prost(message, optional, tag = "1")]
     pub freshness: ::core::option::Option<Freshness>,
     #[prost(message, repeated, tag = "2")]
     pub checks: ::prost::alloc::vec::Vec<Check>,
-}
-impl ::prost::Name for CheckRequest {
-    const NAME: &'static str = "CheckRequest";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.CheckRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.CheckRequest".into()
-    }
 }
 /// Asks whether a subject has a permission on an object.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -171,31 +91,11 @@ pub struct Check {
     #[prost(message, optional, tag = "3")]
     pub subject: ::core::option::Option<Subject>,
 }
-impl ::prost::Name for Check {
-    const NAME: &'static str = "Check";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Check".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Check".into()
-    }
-}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CheckResponse {
     /// One for each check, in the order of the request.
     #[prost(message, repeated, tag = "2")]
     pub results: ::prost::alloc::vec::Vec<CheckResult>,
-}
-impl ::prost::Name for CheckResponse {
-    const NAME: &'static str = "CheckResponse";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.CheckResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.CheckResponse".into()
-    }
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CheckResult {
@@ -212,30 +112,10 @@ pub mod check_result {
         Failure(super::CheckFailure),
     }
 }
-impl ::prost::Name for CheckResult {
-    const NAME: &'static str = "CheckResult";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.CheckResult".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.CheckResult".into()
-    }
-}
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Decision {
     #[prost(enumeration = "Verdict", tag = "1")]
     pub verdict: i32,
-}
-impl ::prost::Name for Decision {
-    const NAME: &'static str = "Decision";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Decision".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Decision".into()
-    }
 }
 /// The error of one check, in the form of a gRPC status.
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -247,16 +127,6 @@ pub struct CheckFailure {
     #[prost(message, repeated, tag = "3")]
     pub details: ::prost::alloc::vec::Vec<::prost_types::Any>,
 }
-impl ::prost::Name for CheckFailure {
-    const NAME: &'static str = "CheckFailure";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.CheckFailure".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.CheckFailure".into()
-    }
-}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct WriteRequest {
     #[prost(message, repeated, tag = "1")]
@@ -265,32 +135,12 @@ pub struct WriteRequest {
     #[prost(message, repeated, tag = "2")]
     pub conditions: ::prost::alloc::vec::Vec<Condition>,
 }
-impl ::prost::Name for WriteRequest {
-    const NAME: &'static str = "WriteRequest";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.WriteRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.WriteRequest".into()
-    }
-}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Update {
     #[prost(enumeration = "Action", tag = "1")]
     pub action: i32,
     #[prost(message, optional, tag = "2")]
     pub relationship: ::core::option::Option<Relationship>,
-}
-impl ::prost::Name for Update {
-    const NAME: &'static str = "Update";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Update".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Update".into()
-    }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Condition {
@@ -299,30 +149,10 @@ pub struct Condition {
     #[prost(message, optional, tag = "2")]
     pub filter: ::core::option::Option<Filter>,
 }
-impl ::prost::Name for Condition {
-    const NAME: &'static str = "Condition";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.Condition".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.Condition".into()
-    }
-}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WriteResponse {
     #[prost(message, optional, tag = "1")]
     pub revision: ::core::option::Option<Revision>,
-}
-impl ::prost::Name for WriteResponse {
-    const NAME: &'static str = "WriteResponse";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.WriteResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.WriteResponse".into()
-    }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReadRequest {
@@ -334,84 +164,26 @@ pub struct ReadRequest {
     #[prost(uint32, tag = "3")]
     pub limit: u32,
 }
-impl ::prost::Name for ReadRequest {
-    const NAME: &'static str = "ReadRequest";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.ReadRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.ReadRequest".into()
-    }
-}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReadResponse {
     #[prost(message, optional, tag = "2")]
     pub relationship: ::core::option::Option<Relationship>,
 }
-impl ::prost::Name for ReadResponse {
-    const NAME: &'static str = "ReadResponse";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.ReadResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.ReadResponse".into()
-    }
-}
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ReadSchemaRequest {}
-impl ::prost::Name for ReadSchemaRequest {
-    const NAME: &'static str = "ReadSchemaRequest";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.ReadSchemaRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.ReadSchemaRequest".into()
-    }
+pub struct ReadSchemaRequest {
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReadSchemaResponse {
     #[prost(string, tag = "1")]
     pub text: ::prost::alloc::string::String,
 }
-impl ::prost::Name for ReadSchemaResponse {
-    const NAME: &'static str = "ReadSchemaResponse";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.ReadSchemaResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.ReadSchemaResponse".into()
-    }
-}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WriteSchemaRequest {
     #[prost(string, tag = "1")]
     pub text: ::prost::alloc::string::String,
 }
-impl ::prost::Name for WriteSchemaRequest {
-    const NAME: &'static str = "WriteSchemaRequest";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.WriteSchemaRequest".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.WriteSchemaRequest".into()
-    }
-}
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct WriteSchemaResponse {}
-impl ::prost::Name for WriteSchemaResponse {
-    const NAME: &'static str = "WriteSchemaResponse";
-    const PACKAGE: &'static str = "authzed.api.v1";
-    fn full_name() -> ::prost::alloc::string::String {
-        "authzed.api.v1.WriteSchemaResponse".into()
-    }
-    fn type_url() -> ::prost::alloc::string::String {
-        "type.googleapis.com/authzed.api.v1.WriteSchemaResponse".into()
-    }
+pub struct WriteSchemaResponse {
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]

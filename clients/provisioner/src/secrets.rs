@@ -30,6 +30,10 @@ const WITHHELD: &str = "sensitive:sha256:unknown";
 /// everywhere.
 const SHORTEST_PART: usize = 4;
 
+/// The length from which a suspected secret is also hidden within other settings. A shorter one,
+/// such as `shop` under `secret_name`, is often part of ordinary names too.
+const DISTINCTIVE_LENGTH: usize = 8;
+
 /// These bound the work of finding secrets by their digests, which tries each part of a text.
 const LONGEST_SEARCHED_TEXT: usize = 1024;
 const LONGEST_SEARCHED_SECRET: usize = 128;
@@ -91,8 +95,11 @@ impl Secrets {
             if named.contains_key(pointer) {
                 return MASK.to_owned();
             }
+            if sensitive.is_exempt(&format!("{}{pointer}", join("", name)), 0) {
+                return replace_ranges(text, find_url_passwords(text), MASK);
+            }
             let suspected = self.suspected.lock();
-            let long = suspected.iter().filter(|secret| secret.len() >= SHORTEST_PART);
+            let long = suspected.iter().filter(|secret| secret.len() >= DISTINCTIVE_LENGTH);
             redact_patterns(&replace_ranges(text, find_secrets(text, long), MASK), MASK)
         });
     }
@@ -100,6 +107,15 @@ impl Secrets {
     /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.
     pub(crate) fn learn_named(&self, sensitive: &SensitiveSettings, name: &str, value: &Value) {
         self.suspected.lock().extend(find_named(sensitive, name, value).into_values());
+    }
+
+    /// Like [`learn_named`](Self::learn_named) for an output, which a reference can copy into a
+    /// setting with a harmless name. A marked output is only a secret's address.
+    pub(crate) fn learn_output(&self, marks: &SensitiveSettings, name: &str, value: &Value) {
+        let named = find_named(marks, name, value).into_values();
+        let secrets =
+            named.filter(|text| text.len() >= DISTINCTIVE_LENGTH && !marks.is_marked(name));
+        self.suspected.lock().extend(secrets);
     }
 
     /// Has [`redact`](Self::redact) leave these addresses intact.

@@ -249,11 +249,8 @@ impl ControlPlane {
         for record in records.values_mut() {
             if let Ok(provisioner) = self.provisioner(&record.key.pair) {
                 provisioner.secrets.seal_record(&provisioner.known.sensitive, record);
-                // A reference can copy an output into a setting with a harmless name. A marked
-                // output is only a secret's address.
-                let marks = &provisioner.known.sensitive_outputs;
-                for (name, value) in record.outputs.iter().filter(|it| !marks.is_marked(it.0)) {
-                    provisioner.secrets.learn_named(marks, name, value);
+                for (name, value) in &record.outputs {
+                    self.secrets.learn_output(&provisioner.known.sensitive_outputs, name, value);
                 }
             }
         }

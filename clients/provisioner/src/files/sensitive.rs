@@ -62,26 +62,30 @@ impl SensitiveSettings {
     /// An exemption doesn't cover secret names further down.
     pub(crate) fn has_secret_name(&self, pointer: &str) -> bool {
         let names: Vec<_> = pointer.split('/').skip(1).map(json_pointer::unescape).collect();
-        let Some(secret_depth) = names.iter().rposition(|name| is_secret_name(name)) else {
-            return false;
-        };
+        let secret_depth = names.iter().rposition(|name| is_secret_name(name));
+        secret_depth.is_some_and(|depth| !self.is_exempt(pointer, depth))
+    }
+
+    /// Returns true if the schema has `x-sensitive: false` on the way to a JSON pointer, at or
+    /// below its segment with the index `from`.
+    pub(crate) fn is_exempt(&self, pointer: &str, from: usize) -> bool {
         let Some(search) = Search::new(&self.schema, |schema| schema["x-sensitive"] == false)
         else {
-            return true;
+            return false;
         };
 
         let mut parts = expand(vec![search.root()], |part| search.neighbours(part));
-        for (depth, name) in names.iter().enumerate() {
-            let mut inner = search.property(&parts, name);
+        for (depth, name) in pointer.split('/').skip(1).map(json_pointer::unescape).enumerate() {
+            let mut inner = search.property(&parts, &name);
             if let Ok(index) = name.parse() {
                 inner.extend(search.item(&parts, index));
             }
             parts = expand(inner, |part| search.neighbours(part));
-            if depth >= secret_depth && parts.iter().any(|part| search.is_marked(part)) {
-                return false;
+            if depth >= from && parts.iter().any(|part| search.is_marked(part)) {
+                return true;
             }
         }
-        true
+        false
     }
 
     pub(crate) fn is_marked(&self, name: &str) -> bool {

@@ -256,13 +256,16 @@ fn a_saved_plan_that_shows_such_a_string_is_applied() {
 #[test]
 fn a_plan_hides_a_secret_within_a_setting_with_a_harmless_name() {
     let site = Site::new();
-    site.declare(
-        &["db, settings: {token: hunter2, a: 'app/hunter2', b: 'h=1 password=hunter3'}"],
-        "",
-    );
+    let secrets = "token: hunter-two, a: 'app/hunter-two', b: 'h=1 password=hunter3'";
+    let harmless = "secret_name: shop, image: shop-api, args: '--max-tokens=9'";
+    site.declare(&[&format!("db, settings: {{{secrets}, {harmless}}}")], "");
+    site.edit("catalogue.yaml", "password: {x-sensitive: true}", "args: {x-sensitive: false}");
     for command in ["plan", "plan --json"] {
         let printed = site.expect(0, command, "h=1 password=(sensitive)");
-        assert!(printed.contains("app/(sensitive)") && !printed.contains("hunter"), "{printed}");
+        assert!(!printed.contains("hunter"), "{printed}");
+        for shown in ["app/(sensitive)", "shop-api", "--max-tokens=9"] {
+            assert!(printed.contains(shown), "{shown}: {printed}");
+        }
     }
 }
 

@@ -71,7 +71,8 @@ impl Module {
             }
             // The control plane checks a user's settings, but never sees the operator's.
             let is_unexpanded = |(path, text): &(String, &str)| {
-                let is_hidden = variable.sensitive || is_secret_name(path);
+                let is_hidden =
+                    variable.sensitive || path.rsplit('/').next().is_some_and(is_secret_name);
                 has_reference_as_password(text) || is_hidden && looks_like_reference(text)
             };
             if self.declaration.fixes(&variable.name)

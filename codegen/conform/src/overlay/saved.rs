@@ -161,8 +161,10 @@ fn likelier_operation<'o>(observation: &Observation<'o>) -> Option<&'o Operation
     let is_write_to = |other: &Operation| {
         let path = &other.path.text;
         let collection = path.rsplit_once("/{").filter(|(_, rest)| !rest.contains('/'));
+        let resource = collection.map_or(path.as_str(), |(above, _)| above);
+        let rest = operation.path.text.strip_prefix(resource).filter(|_| !resource.is_empty());
         operation.method != Method::Get
-            && operation.path.text.starts_with(collection.map_or(path.as_str(), |(above, _)| above))
+            && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', ':']))
     };
     contract.operations.iter().find(|other| {
         !is_write_to(other)

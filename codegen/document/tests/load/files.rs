@@ -21,6 +21,15 @@ fn load(files: &dyn Files) -> (usize, Vec<&'static str>) {
 }
 
 #[test]
+fn a_number_without_an_exponents_digits_is_quoted_whole() {
+    let files = |_: &Path| Ok(br#"{"a": 1e+}"#.to_vec());
+    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    Workspace::load_with_overlays(Path::new("a.json"), &[], &files, &mut sources, &mut diagnostics);
+    let messages: Vec<_> = diagnostics.iter().map(|found| found.message.as_str()).collect();
+    assert_eq!(messages, ["`1e+` is not a valid JSON number"]);
+}
+
+#[test]
 fn files_on_disk() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("load-files");
     std::fs::create_dir_all(folder.join("inner")).unwrap();

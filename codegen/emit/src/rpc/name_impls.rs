@@ -5,9 +5,9 @@ use counterpart_model::rpc::{Contract, path_matches};
 use crate::print::literal::string;
 use crate::print::{NO_WRAP, Sheet, template};
 
-/// Implements `prost::Name` for every message, so that it can be packed into an `Any`, and `Detail`,
-/// so that it can be attached to an error. The orphan rule prevents a generated crate's users from
-/// doing that.
+/// Implements `prost::Name` for every message, so that it can be packed into an `Any`, and
+/// `Detail`, so that it can be attached to an error. The orphan rule prevents a generated crate's
+/// users from doing that.
 pub(super) fn name_impls(contract: &Contract) -> String {
     let mut sheet = Sheet::default();
     for message in &contract.messages {

@@ -74,7 +74,10 @@ async fn serve(flags: Flags) -> CommandResult {
 fn check_replaceable(path: &Path) -> Result<(), Failure> {
     let text = path.is_file().then(|| std::fs::read(path)).transpose();
     let text = text.map_err(|error| Failure::in_file(path, &error))?.unwrap_or_default();
-    if text.is_empty() || String::from_utf8_lossy(&text).contains("://kcp-admin:") {
+    let text = String::from_utf8_lossy(&text);
+    // The user may have merged the plane's clusters with their own.
+    let own_clusters = text.matches("://kcp-admin:").count();
+    if text.is_empty() || own_clusters > 0 && own_clusters == text.matches("server").count() {
         return Ok(());
     }
     Err(Failure::new(format!(

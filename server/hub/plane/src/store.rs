@@ -65,7 +65,8 @@ impl Store {
         let mut old = open_locked(path)?;
         let mut text = Vec::new();
         old.read_to_end(&mut text)?;
-        if text.first().is_some_and(|first| *first != b'[') {
+        let starts_like_data = text.iter().zip(br#"[[{"table""#).all(|(one, other)| one == other);
+        if !starts_like_data && !text.contains(&b'\n') {
             let message = format!("`{}` is not a data file of this program", path.display());
             return Err(io::Error::new(io::ErrorKind::InvalidData, message));
         }

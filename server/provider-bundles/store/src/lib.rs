@@ -3,7 +3,7 @@
 //! A SQLite file or a PostgreSQL database holds bundles, Clouds, relationships, the audit log and
 //! the outbox. A [`Database`] is either of them, and implements a trait for each part: [`Store`],
 //! [`Relationships`] with [`RelationshipLog`], [`AuditLog`] and [`Outbox`]. [`Sqlite`] and
-//! [`Postgres`] have what differs between the engines. [`copy`] moves the data of a file to a server.
+//! [`Postgres`] have what differs between the engines. [`copy`] moves a file's data to a server.
 //!
 //! What the database guarantees:
 //!

@@ -156,8 +156,9 @@ pub fn directory(path: &Path) -> &Path {
 /// would end up in a stray file of the working directory.
 pub fn refuse_unexpanded(path: &str) -> Result<(), String> {
     if path.starts_with("~/") || path.starts_with('$') {
-        return Err("`~` and variables aren't expanded here; write the path in full, or start it \
-                    with `./` to use this very name"
+        return Err("`~` and variables aren't expanded here; if this path has been in use, the \
+                    data is in a file with this very name, so start it with `./`; otherwise, write \
+                    the path in full"
             .to_owned());
     }
     Ok(())

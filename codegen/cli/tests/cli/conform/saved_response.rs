@@ -34,6 +34,8 @@ paths:
         '200': { description: A., content: { application/json: { schema: { properties: { name: {}, path: {}, size: {} } } } } }
   /file/touch:
     post: { operationId: touch, responses: { '200': { $ref: '#/components/responses/Label' } } }
+  /file-tags:
+    post: { operationId: tag, responses: { '200': { $ref: '#/components/responses/Label' } } }
   /file/label:
     get: { operationId: label, responses: { '200': { $ref: '#/components/responses/Label' } } }
   /blob:
@@ -134,7 +136,9 @@ fn a_location_or_an_odd_name_is_no_mistake() {
 fn only_a_write_may_return_its_resource() {
     let root = client("resources");
     let file = r#"{"name":"a","path":"b","size":1}"#;
-    assert!(repair(&root, "label", file, 2).contains("matches GET /file"));
+    for other in ["label", "tag"] {
+        assert!(repair(&root, other, file, 2).contains("matches GET /file"), "{other}");
+    }
     assert!(repair(&root, "touch", file, 0).contains("target:"));
 }
 

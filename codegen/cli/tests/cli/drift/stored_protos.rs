@@ -68,6 +68,20 @@ fn a_changed_error_is_listed_even_if_no_method_names_it() {
 }
 
 #[test]
+fn an_error_that_no_method_can_return_is_not_listed() {
+    let folder = project("unreturned-error", &["shop.proto"]);
+    let declarations = folder.join("shop.counterpart.toml");
+    let errors = "[errors.Gone]\nstatus = 'NOT_FOUND'\n[errors.Closed]\nstatus = 'UNAVAILABLE'\n";
+    fs::write(&declarations, format!("{errors}[services.'shop.Shop']\nerrors = ['Closed']"))
+        .unwrap();
+    notes(&folder, &[]);
+
+    edit(&declarations, "NOT_FOUND", "ABORTED");
+    let notes = notes(&folder, &[]);
+    assert!(!notes.contains("`Gone`"), "{notes}");
+}
+
+#[test]
 fn the_copy_only_has_what_code_is_generated_from() {
     let folder = shop("stored-private");
     let declarations = "# PRIVATE\n[errors.Gone]\nstatus = 'NOT_FOUND'\n";

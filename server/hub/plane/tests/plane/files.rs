@@ -23,11 +23,16 @@ fn refusal(flag: &str, file: &Path) -> Option<String> {
 fn a_file_of_the_user_is_refused_and_kept() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("mine");
-    fs::write(&file, "kind: Config").unwrap();
-    for (flag, reason) in [("--kubeconfig", "would be replaced"), ("--data", "not a data file")] {
+    let merged = "server: http://kcp-admin:a@127.0.0.1:1\nserver: https://prod.test";
+    for (flag, text, reason) in [
+        ("--kubeconfig", "kind: Config", "would be replaced"),
+        ("--kubeconfig", merged, "would be replaced"),
+        ("--data", "[1,2]", "not a data file"),
+    ] {
+        fs::write(&file, text).unwrap();
         let error = refusal(flag, &file).unwrap();
         assert!(error.contains(reason), "{error}");
-        assert_eq!(fs::read_to_string(&file).unwrap(), "kind: Config");
+        assert_eq!(fs::read_to_string(&file).unwrap(), text);
     }
 }
 

@@ -66,7 +66,7 @@ impl Sqlite {
         // On a read-only disk SQLite cannot create its lock files, and has to be told that nothing
         // will change.
         let still = matches!(found, Err(OpenError::Unreadable(..) | OpenError::ReadOnly(..)))
-            && !with_suffix(path, "-wal").exists();
+            && !with_suffix(&counterpart_files::link_target(path), "-wal").exists();
         if !still {
             return found.map(|schema| {
                 Self::from_parts(&options, Readers::new(&options, to_read, schema), None)

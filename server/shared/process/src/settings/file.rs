@@ -51,8 +51,8 @@ impl ConfigFlag {
         check.finish(Some(with_defaults(command, &values)))
     }
 
-    /// A relative path that exists next to the settings file. It's an error if the working directory
-    /// has another file of that name, since a stray one could grant access or hide the data.
+    /// A relative path that exists next to the settings file. It's an error if the working
+    /// directory has another file of that name, since a stray one could grant access or hide data.
     fn path_next_to_file(&self, flag: &Arg, value: &Value) -> Option<Result<Value, String>> {
         const SQLITE: &str = "sqlite://";
         let text = value.as_str()?;

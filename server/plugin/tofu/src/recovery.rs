@@ -16,6 +16,7 @@ use counterpart_tofu::{Error, ImportedObject, RecoveryCommand, Unrecorded};
 use crate::ephemeral::Supplied;
 use crate::failure::{failure, unchanged};
 use crate::folder::{Folder, WORK};
+use crate::reports::check;
 use crate::stack::Stack;
 
 /// A stack's name needs no quoting, and hosts accept it in place of an environment.
@@ -25,26 +26,15 @@ pub(crate) fn command(folder: &Folder) -> RecoveryCommand {
 
 pub(crate) async fn list(call: &Call, stack: &mut Stack) -> Result<StatusResponse, StatusError> {
     let unrecorded = stack.workspace.unrecorded().await.map_err(unchanged::<StatusError>)?;
-    let to_check = |entry: &Unrecorded| Check {
-        id: entry.address().to_owned(),
-        layer: "resource".to_owned(),
-        service: entry.address().to_owned(),
-        health: Health::Unhealthy.into(),
-        detail: entry.status(),
-    };
+    let to_check = |entry: &Unrecorded| check(entry.address(), Health::Unhealthy, entry.status());
     let overall = if unrecorded.is_empty() { Health::Healthy } else { Health::Unhealthy };
     let mut checks: Vec<Check> = unrecorded.iter().map(to_check).collect();
 
     if Requests::from_call(call).correctable_imports {
         let decided = stack.workspace.recent_decisions().await;
         checks.extend(decided.map_err(unchanged::<StatusError>)?.into_iter().map(|address| {
-            Check {
-                id: address.clone(),
-                layer: CORRECTABLE_IMPORTS.to_owned(),
-                service: address,
-                health: Health::Healthy.into(),
-                detail: String::new(),
-            }
+            let layer = CORRECTABLE_IMPORTS.to_owned();
+            Check { layer, ..check(&address, Health::Healthy, String::new()) }
         }));
     }
     Ok(StatusResponse { overall: overall.into(), checks, lock: None, observed_at: now() })

@@ -95,7 +95,8 @@ fn differing(change: &Change) -> Check {
     check(&change.address, Health::Unhealthy, detail)
 }
 
-fn check(address: &str, health: Health, detail: String) -> Check {
+/// The health of one resource.
+pub(crate) fn check(address: &str, health: Health, detail: String) -> Check {
     Check {
         id: address.to_owned(),
         layer: "resource".to_owned(),

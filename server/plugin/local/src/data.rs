@@ -98,7 +98,7 @@ impl Site {
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {
         fs::rename(from, to)?;
-        File::open(&self.folder)?.sync_all()
+        counterpart_files::sync_directory(to)
     }
 
     fn new_data(&self) -> PathBuf {

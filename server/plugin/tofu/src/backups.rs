@@ -98,7 +98,7 @@ fn seal(file: &Path) -> io::Result<BackupItem> {
     let mut digest = File::create(digest_file(file))?;
     digest.write_all(&item.sha256)?;
     digest.sync_all()?;
-    file.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())?;
+    counterpart_files::sync_directory(file)?;
     Ok(item)
 }
 

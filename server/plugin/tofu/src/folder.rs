@@ -63,8 +63,8 @@ impl Folder {
 
     /// Call it before OpenTofu changes resources.
     pub(crate) fn mark(&self) -> Result<(), Upstream> {
-        let durable =
-            File::create(self.path.join(MARK)).and_then(|_| File::open(&self.path)?.sync_all());
+        let mark = self.path.join(MARK);
+        let durable = File::create(&mark).and_then(|_| counterpart_files::sync_directory(&mark));
         durable.map_err(machine("write to the folder of the stack"))
     }
 

@@ -52,5 +52,10 @@ pub(crate) fn unsupported(command: &str) -> Invalid {
     let message = format!(
         "`{command}` is unsupported for this stack; set `commands.{command}`, and run `apply`"
     );
+    refusal(message)
+}
+
+/// The error for a request that's rejected before anything was changed.
+pub(crate) fn refusal(message: impl Into<String>) -> Invalid {
     Invalid::new(Outcome::NothingChanged, message)
 }

@@ -5,12 +5,11 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use counterpart_plugin_sdk::Outcome;
 use counterpart_plugin_sdk::problem::{Invalid, Upstream};
 use counterpart_tofu::Error;
 use uuid::Uuid;
 
-use crate::failure::machine;
+use crate::failure::{machine, refusal};
 
 /// OpenTofu's folder, with its state.
 pub(crate) const WORK: &str = "work";
@@ -41,7 +40,7 @@ impl Folder {
         {
             let message = "the name of a stack must begin with a letter or digit, and may also \
                            contain `-`, `.` and `_`";
-            return Err(Invalid::new(Outcome::NothingChanged, message).into());
+            return Err(refusal(message).into());
         }
         let failed = machine("use the folder of the stack");
         let path = Self::path_of(name).map_err(&failed)?;

@@ -2,13 +2,13 @@
 
 use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::operations::PlanError;
-use counterpart_plugin_sdk::problem::Invalid;
 use counterpart_plugin_sdk::settings::{error, invalid, read, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
-use counterpart_plugin_sdk::{Call, Outcome, State};
+use counterpart_plugin_sdk::{Call, State};
 use counterpart_tofu::{Layout, SecretSettings, State as TofuState};
 
 use crate::ephemeral::{Supplied, Withheld};
+use crate::failure::refusal;
 use crate::folder::{Folder, WORK};
 use crate::settings::{self, Checked};
 use crate::stack::StackState;
@@ -145,7 +145,6 @@ async fn with_present_module(
 /// Reads a state file of the user. The next operation replaces the state in the stack's folder with
 /// it, and that may be the only one which names other resources.
 async fn imported(request: &PlanRequest, file: &[u8]) -> Result<TofuState, PlanError> {
-    let refusal = |message: String| Invalid::new(Outcome::NothingChanged, message);
     let state = TofuState::from_foreign(file).map_err(|error| refusal(error.to_string()))?;
 
     let name = request.envelope.as_ref().map_or("", |envelope| &envelope.stack);

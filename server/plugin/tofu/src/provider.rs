@@ -19,7 +19,7 @@ use counterpart_plugin_sdk::operations::{
     RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
 use counterpart_plugin_sdk::preview::{self, FingerprintRequest, NAMES_MISSING};
-use counterpart_plugin_sdk::problem::{Conflict, Invalid};
+use counterpart_plugin_sdk::problem::Conflict;
 use counterpart_plugin_sdk::settings::{read, warning};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::log_line::Level;
@@ -33,7 +33,7 @@ use counterpart_tofu::SecretSettings;
 
 use crate::change::Change;
 use crate::ephemeral::Supplied;
-use crate::failure::{machine, unchanged, unsupported};
+use crate::failure::{machine, refusal, unchanged, unsupported};
 use crate::folder::Folder;
 use crate::previews::{self, Previews};
 use crate::protection::{self, ConfiguredModules};
@@ -483,8 +483,4 @@ impl Provider for TofuProvider {
     ) -> Result<types::RefreshCredentialsResponse, RefreshCredentialsError> {
         Err(refusal("the provider has no credentials; use the outputs of the module").into())
     }
-}
-
-fn refusal(message: &str) -> Invalid {
-    Invalid::new(Outcome::NothingChanged, message)
 }

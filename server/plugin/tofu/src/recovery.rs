@@ -7,14 +7,13 @@ use counterpart_plugin_sdk::event::{Steps, log, now};
 use counterpart_plugin_sdk::events::RefreshEventSender;
 use counterpart_plugin_sdk::extensions::{CORRECTABLE_IMPORTS, Requests, Resolution};
 use counterpart_plugin_sdk::operations::{RefreshError, StatusError};
-use counterpart_plugin_sdk::problem::Invalid;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::{Check, Health, StackResult, StatusResponse};
 use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, State, checkpoint};
 use counterpart_tofu::{Error, ImportedObject, RecoveryCommand, Unrecorded};
 
 use crate::ephemeral::Supplied;
-use crate::failure::{failure, unchanged};
+use crate::failure::{failure, refusal, unchanged};
 use crate::folder::{Folder, WORK};
 use crate::reports::check;
 use crate::stack::Stack;
@@ -75,7 +74,7 @@ pub(crate) async fn resolve(
             }
             (draft.note(), draft.warning().map(str::to_owned))
         }
-        _ => return Err(Invalid::new(Outcome::NothingChanged, "invalid recovery request").into()),
+        _ => return Err(refusal("invalid recovery request").into()),
     };
 
     stack.collect_outcome().await.map_err(unknown)?;

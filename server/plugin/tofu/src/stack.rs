@@ -18,7 +18,7 @@ use counterpart_tofu::{
     Variables, Workspace,
 };
 use serde::{Deserialize, Serialize};
-use tokio::task::JoinHandle;
+use tokio::task::JoinSet;
 
 use crate::ephemeral::{Supplied, Withheld};
 use crate::failure::{StackError, unchanged};
@@ -106,7 +106,8 @@ pub(crate) struct Stack {
     pub(crate) state: StackState,
     pub(crate) workspace: Workspace,
     pub(crate) folder: Folder,
-    _cancellation: Task,
+    /// The task that forwards a cancellation. Dropping the set aborts it.
+    _cancellation: JoinSet<()>,
 }
 
 impl Stack {
@@ -137,10 +138,11 @@ impl Stack {
         workspace.supply_again(state.settings.variables.keys().cloned());
         let call = call.clone();
         let canceller = workspace.canceller();
-        let cancellation = Task(tokio::spawn(async move {
+        let mut cancellation = JoinSet::new();
+        cancellation.spawn(async move {
             call.cancelled().await;
             canceller.cancel();
-        }));
+        });
         let mut stack = Self { state, workspace, folder, _cancellation: cancellation };
         stack.take_state_of_host().map_err(unchanged::<E>)?;
         if stack.state.apply_id.is_none() || stack.state.apply_id != stack.folder.apply_id() {
@@ -205,14 +207,5 @@ impl Stack {
             self.workspace.replace_state(&stored)?;
         }
         Ok(())
-    }
-}
-
-/// Aborts its task when it is dropped.
-struct Task(JoinHandle<()>);
-
-impl Drop for Task {
-    fn drop(&mut self) {
-        self.0.abort();
     }
 }

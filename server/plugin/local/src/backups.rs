@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::site::{Site, read, write};
-use crate::stack::{Stack, StackState, machine};
+use crate::stack::{Stack, StackState, unchanged};
 
 /// The data that a stack consists of.
 const CLASSES: [DataClass; 2] = [DataClass::StackState, DataClass::Database];
@@ -139,7 +139,6 @@ impl Backups {
 
     /// Finds a backup, and compares its content with its digest.
     pub(crate) fn verified(&self, id: &str) -> Result<Backup, RestoreError> {
-        let failed = machine(Outcome::NothingChanged);
         let missing = || {
             NotFound::new(
                 Outcome::NothingChanged,
@@ -148,13 +147,13 @@ impl Backups {
         };
         // Anything but an id could lead to another file.
         let id = Uuid::parse_str(id).map_err(|_| missing())?;
-        let backup: Backup = read(&self.description(id)).map_err(&failed)?.ok_or_else(missing)?;
-        if digest(&self.content(id)).map_err(&failed)? != backup.sha256 {
+        let backup: Backup = read(&self.description(id)).map_err(unchanged)?.ok_or_else(missing)?;
+        if digest(&self.content(id)).map_err(unchanged)? != backup.sha256 {
             let message = format!("the backup `{id}` does not match its digest");
             return Err(Integrity::new(Outcome::NothingChanged, message).into());
         }
         if backup.is_folder {
-            self.require_files(id).map_err(&failed)?;
+            self.require_files(id).map_err(unchanged)?;
         }
         Ok(backup)
     }

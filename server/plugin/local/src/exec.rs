@@ -10,7 +10,7 @@ use tokio::process::Command;
 
 use crate::group::Group;
 use crate::site::Site;
-use crate::stack::{StackState, machine};
+use crate::stack::{StackState, unchanged};
 
 /// The command of a request, with the folder and the variables of the application.
 pub(crate) fn command(
@@ -23,7 +23,7 @@ pub(crate) fn command(
     };
     let mut command = Command::new(program);
     if let Some(application) = &state.command {
-        let process = site.last_process().map_err(machine(Outcome::NothingChanged))?;
+        let process = site.last_process().map_err(unchanged)?;
         command = application.launch(site, process.port, &state.password).command(program).into();
     } else {
         command.current_dir(&site.folder).env("DATABASE", site.database());

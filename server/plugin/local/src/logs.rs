@@ -8,14 +8,14 @@ use std::time::{Duration, SystemTime};
 use counterpart_plugin_sdk::events::LogsEventSender;
 use counterpart_plugin_sdk::operations::LogsError;
 use counterpart_plugin_sdk::types::{LogsDone, LogsRequest, WorkloadLog};
-use counterpart_plugin_sdk::{Outcome, Timestamp, redacted};
+use counterpart_plugin_sdk::{Timestamp, redacted};
 use tokio::fs::File;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncSeekExt, BufReader};
 use tokio::time::sleep;
 
 use crate::local::WORKLOAD;
 use crate::site::Site;
-use crate::stack::machine;
+use crate::stack::unchanged;
 
 const DEFAULT_LIMIT: u32 = 100;
 const MAX_LIMIT: u32 = 10_000;
@@ -36,18 +36,17 @@ pub(crate) async fn send(
     request: &LogsRequest,
     events: &LogsEventSender,
 ) -> Result<LogsDone, LogsError> {
-    let failed = machine(Outcome::NothingChanged);
     let limit = if request.limit == 0 { DEFAULT_LIMIT } else { request.limit.min(MAX_LIMIT) };
-    let mut lines = Lines::open(site).await.map_err(&failed)?;
+    let mut lines = Lines::open(site).await.map_err(unchanged)?;
     let mut matching = 0_u64;
-    while let Some(line) = lines.next().await.map_err(&failed)? {
+    while let Some(line) = lines.next().await.map_err(unchanged)? {
         matching += u64::from(line.matches(request));
     }
     let mut skipped = matching.saturating_sub(limit.into());
     let mut done = LogsDone { truncated: skipped > 0, ..LogsDone::default() };
-    lines.restart().await.map_err(&failed)?;
+    lines.restart().await.map_err(unchanged)?;
     loop {
-        match lines.next().await.map_err(&failed)? {
+        match lines.next().await.map_err(unchanged)? {
             Some(line) if !line.matches(request) => {}
             Some(_) if skipped > 0 => skipped -= 1,
             Some(line) => {

@@ -15,7 +15,7 @@ use tokio::process::Command;
 use crate::group::Group;
 use crate::local::{Local, PROFILE, WORKLOAD, check_workload};
 use crate::site::Site;
-use crate::stack::{StackState, machine};
+use crate::stack::{StackState, machine, unchanged};
 
 /// Bytes that are read of a line. It exceeds what an event keeps, so that the cut does not split a
 /// secret in that part.
@@ -50,7 +50,7 @@ impl Deploy for Local {
 }
 
 fn command(site: &Site, state: &StackState, name: &str) -> Result<Command, PhaseError> {
-    let process = site.last_process().map_err(machine(Outcome::NothingChanged))?;
+    let process = site.last_process().map_err(unchanged)?;
     let Some(phase) = state.command.as_ref().and_then(|application| application.phase(name)) else {
         let message = format!(
             "there is no phase `{}`; add it to `phases`, and run `apply`",

@@ -30,7 +30,7 @@ use crate::local::{Local, PROFILE, WORKLOAD, check_owner, check_workload, owned_
 use crate::restore::Restore;
 use crate::settings::{Settings, ignored};
 use crate::site::{Token, blocking};
-use crate::stack::{Stack, StackState, machine};
+use crate::stack::{Stack, StackState, machine, unchanged};
 use crate::{backups, exec, logs};
 
 const CREDENTIAL_LIFETIME: Duration = Duration::from_mins(15);
@@ -85,7 +85,7 @@ impl Provider for Local {
         let prior = prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
         let envelope = envelope.clone().unwrap_or_default();
         let stack = Stack::new(&self.root, &envelope.stack)?;
-        let state = StackState::new(settings, prior).map_err(machine(Outcome::NothingChanged))?;
+        let state = StackState::new(settings, prior).map_err(unchanged)?;
         warnings
             .extend(check_owner::<PlanError>(&stack, &state)?.into_iter().chain(ignored(&request)));
         let state = StackState { place: Some(stack.place()), ..state };
@@ -121,8 +121,7 @@ impl Provider for Local {
         let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
         let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "compare the stack with its plan").await?;
-        let changes =
-            Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?;
+        let changes = Changes::find(&stack.site(), &state).await.map_err(unchanged)?;
         Ok(types::ChangeReport {
             counts: Some(changes.counts()),
             changes: changes.list(),
@@ -140,8 +139,7 @@ impl Provider for Local {
         let (stack, state, _lock) = self.lock::<ApplyError>(envelope.as_ref(), plan.as_ref())?;
         let site = stack.site();
         let state = StackState { adopts: false, ..state };
-        let changes =
-            Changes::find(&site, &state).await.map_err(machine(Outcome::NothingChanged))?;
+        let changes = Changes::find(&site, &state).await.map_err(unchanged)?;
         if changes.application != Action::Same {
             site.check_start(&state)
                 .await
@@ -212,10 +210,7 @@ impl Provider for Local {
         let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "look for the application").await?;
         // The state contains only settings, so that it cannot become outdated.
-        let needed = Changes::find(&stack.site(), &state)
-            .await
-            .map_err(machine(Outcome::NothingChanged))?
-            .counts();
+        let needed = Changes::find(&stack.site(), &state).await.map_err(unchanged)?.counts();
         // What `apply` would create has been deleted from the machine.
         let counts = types::ChangeCounts { delete: needed.create, create: 0, ..needed };
         Ok(types::StackResult {
@@ -233,7 +228,7 @@ impl Provider for Local {
         let types::OutputsRequest { envelope, plan, keys: _ } = &request;
         let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
-        let process = stack.site().last_process().map_err(machine(Outcome::NothingChanged))?;
+        let process = stack.site().last_process().map_err(unchanged)?;
         let data =
             if state.command.is_some() { stack.site().data() } else { stack.site().database() };
         let mut outputs = vec![
@@ -262,8 +257,7 @@ impl Provider for Local {
     ) -> Result<types::StatusResponse, StatusError> {
         let types::StatusRequest { envelope, plan } = request;
         let (stack, _) = self.open(envelope.as_ref(), plan.as_ref())?;
-        let (health, detail) =
-            stack.site().health().await.map_err(machine(Outcome::NothingChanged))?;
+        let (health, detail) = stack.site().health().await.map_err(unchanged)?;
         let check = types::Check {
             id: WORKLOAD.to_owned(),
             layer: "process".to_owned(),
@@ -496,7 +490,7 @@ impl Local {
         let backups = stack.backups();
         let copy = state.clone();
         let must_stop = class == types::DataClass::Database && state.command.is_some();
-        if must_stop && site.running().map_err(machine(Outcome::NothingChanged))?.is_some() {
+        if must_stop && site.running().map_err(unchanged)?.is_some() {
             let not_stopped = |reason| {
                 format!("the application was not stopped, since it could not start again: {reason}")
             };

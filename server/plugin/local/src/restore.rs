@@ -12,7 +12,7 @@ use counterpart_plugin_sdk::{Outcome, State};
 
 use crate::backups::Backup;
 use crate::site::{Site, blocking};
-use crate::stack::{Stack, StackState, machine};
+use crate::stack::{Stack, StackState, machine, unchanged};
 
 /// Backups that fit together and to the stack.
 pub(crate) struct Restore {
@@ -30,8 +30,7 @@ impl Restore {
     ) -> Result<Self, RestoreError> {
         let mut restored = match only(backups, DataClass::StackState)? {
             Some(backup) => {
-                let stored =
-                    stack.backups().state(&backup).map_err(machine(Outcome::NothingChanged))?;
+                let stored = stack.backups().state(&backup).map_err(unchanged)?;
                 StackState {
                     owner: present.owner,
                     adopts: false,
@@ -61,11 +60,9 @@ impl Restore {
         let backups = self.stack.backups();
         let failed = machine(Outcome::PartlyChanged);
         if let Some(backup) = self.data.clone() {
-            site.claim(&self.restored).map_err(machine(Outcome::NothingChanged))?;
+            site.claim(&self.restored).map_err(unchanged)?;
             let backups = backups.clone();
-            blocking(move || backups.stage(&backup))
-                .await
-                .map_err(machine(Outcome::NothingChanged))?;
+            blocking(move || backups.stage(&backup)).await.map_err(unchanged)?;
         }
         let was_running = site.stop().await.map_err(machine(Outcome::Unknown))?;
         if let Some(backup) = self.data.clone() {

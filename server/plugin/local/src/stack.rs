@@ -145,3 +145,8 @@ impl Drop for StackLock {
 pub(crate) fn machine(outcome: Outcome) -> impl Fn(io::Error) -> Upstream {
     move |error| Upstream::new(outcome, error.to_string())
 }
+
+/// Converts an error of the machine that occurred before anything was changed.
+pub(crate) fn unchanged(error: io::Error) -> Upstream {
+    machine(Outcome::NothingChanged)(error)
+}

@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::site::{Site, read, write};
-use crate::stack::{Stack, StackState, unchanged};
+use crate::stack::{Stack, StackState, refusal, unchanged};
 
 /// The data that a stack consists of.
 const CLASSES: [DataClass; 2] = [DataClass::StackState, DataClass::Database];
@@ -55,7 +55,7 @@ pub(crate) fn classes(request: &BackupRequest) -> Result<Vec<DataClass>, Invalid
     let message =
         "stacks of this provider consist of a state and a database, and have no other data";
     let classes: Option<_> = request.classes.iter().map(known).collect();
-    classes.ok_or_else(|| Invalid::new(Outcome::NothingChanged, message))
+    classes.ok_or_else(|| refusal(message))
 }
 
 impl Backups {

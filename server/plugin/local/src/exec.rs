@@ -3,14 +3,14 @@
 use counterpart_plugin_sdk::events::ExecEventSender;
 use counterpart_plugin_sdk::exec::relay;
 use counterpart_plugin_sdk::operations::ExecError;
-use counterpart_plugin_sdk::problem::{Invalid, NotFound};
+use counterpart_plugin_sdk::problem::NotFound;
 use counterpart_plugin_sdk::types::{ExecDone, ExecInput, ExecStart};
 use counterpart_plugin_sdk::{Call, Interrupted, Outcome, Receiver};
 use tokio::process::Command;
 
 use crate::group::Group;
 use crate::site::Site;
-use crate::stack::{StackState, unchanged};
+use crate::stack::{StackState, refusal, unchanged};
 
 /// The command of a request, with the folder and the variables of the application.
 pub(crate) fn command(
@@ -19,7 +19,7 @@ pub(crate) fn command(
     start: &ExecStart,
 ) -> Result<Command, ExecError> {
     let [program, arguments @ ..] = start.command.as_slice() else {
-        return Err(Invalid::new(Outcome::NothingChanged, "the command is empty").into());
+        return Err(refusal("the command is empty").into());
     };
     let mut command = Command::new(program);
     if let Some(application) = &state.command {

@@ -9,7 +9,7 @@ use counterpart_plugin_sdk::types::{Envelope, OwnedResource, Problem, StoredPlan
 use counterpart_plugin_sdk::{Outcome, Profile};
 
 use crate::settings::SCHEMA;
-use crate::stack::{Stack, StackLock, StackState, machine};
+use crate::stack::{Stack, StackLock, StackState, machine, refusal};
 
 /// The only workload of a stack, and the only audience of its credentials.
 pub(crate) const WORKLOAD: &str = "application";
@@ -110,9 +110,9 @@ pub(crate) fn check_owner<E: From<Integrity> + From<Invalid>>(
     stack: &Stack,
     state: &StackState,
 ) -> Result<Option<Problem>, E> {
-    check_place(stack, state).map_err(|message| Invalid::new(Outcome::NothingChanged, message))?;
+    check_place(stack, state).map_err(refusal)?;
     match (is_foreign(stack, state)?, state.adopts) {
-        (true, false) => Err(Invalid::new(Outcome::NothingChanged, foreign_message(stack)).into()),
+        (true, false) => Err(refusal(foreign_message(stack)).into()),
         (true, true) => {
             let message = "`apply` takes over the existing stack with its data, and locks out its \
                            former state";

@@ -5,7 +5,7 @@ use std::process::ExitStatus;
 
 use counterpart_plugin_sdk::deploy::{Deploy, Phase, PhaseError, PhaseEventSender};
 use counterpart_plugin_sdk::event::{Steps, log};
-use counterpart_plugin_sdk::problem::{Invalid, NotFound, Upstream};
+use counterpart_plugin_sdk::problem::{NotFound, Upstream};
 use counterpart_plugin_sdk::types::{log_line::Level, progress::Action};
 use counterpart_plugin_sdk::{Call, Interrupted, Outcome};
 use rustix::process::Signal;
@@ -15,7 +15,7 @@ use tokio::process::Command;
 use crate::group::Group;
 use crate::local::{Local, PROFILE, WORKLOAD, check_workload};
 use crate::site::Site;
-use crate::stack::{StackState, machine, unchanged};
+use crate::stack::{StackState, machine, refusal, unchanged};
 
 /// Bytes that are read of a line. It exceeds what an event keeps, so that the cut does not split a
 /// secret in that part.
@@ -71,9 +71,8 @@ async fn run(
     phase: &Phase,
     steps: &Steps<PhaseEventSender>,
 ) -> Result<ExitStatus, PhaseError> {
-    let (mut child, group) = Group::spawn(&mut command).map_err(|error| {
-        Invalid::new(Outcome::NothingChanged, format!("the phase cannot be started: {error}"))
-    })?;
+    let (mut child, group) = Group::spawn(&mut command)
+        .map_err(|error| refusal(format!("the phase cannot be started: {error}")))?;
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
     let stderr = child.stderr.take();

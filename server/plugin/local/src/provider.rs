@@ -14,7 +14,7 @@ use counterpart_plugin_sdk::operations::{
     PlanError, PreviewError, RedactedOutputsError, RefreshCredentialsError, RefreshError,
     RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
-use counterpart_plugin_sdk::problem::{Conflict, Invalid, NotFound, Upstream};
+use counterpart_plugin_sdk::problem::{Conflict, NotFound, Upstream};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, log_line::Level};
@@ -30,7 +30,7 @@ use crate::local::{Local, PROFILE, WORKLOAD, check_owner, check_workload, owned_
 use crate::restore::Restore;
 use crate::settings::{Settings, ignored};
 use crate::site::{Token, blocking};
-use crate::stack::{Stack, StackState, machine, unchanged};
+use crate::stack::{Stack, StackState, machine, refusal, unchanged};
 use crate::{backups, exec, logs};
 
 const CREDENTIAL_LIFETIME: Duration = Duration::from_mins(15);
@@ -141,9 +141,7 @@ impl Provider for Local {
         let state = StackState { adopts: false, ..state };
         let changes = Changes::find(&site, &state).await.map_err(unchanged)?;
         if changes.application != Action::Same {
-            site.check_start(&state)
-                .await
-                .map_err(|reason| Invalid::new(Outcome::NothingChanged, reason))?;
+            site.check_start(&state).await.map_err(refusal)?;
         }
         let mut steps = Steps::start(events, PROFILE.started(context.as_ref()), 2).await?;
         steps.next(changes.database, "database", "").await?;
@@ -308,11 +306,7 @@ impl Provider for Local {
     ) -> Result<types::ExecDone, ExecError> {
         let first = messages.message().await?.and_then(|message| message.input);
         let Some(Input::Start(start)) = first else {
-            return Err(Invalid::new(
-                Outcome::NothingChanged,
-                "the first message must name a command",
-            )
-            .into());
+            return Err(refusal("the first message must name a command").into());
         };
         let types::ExecStart {
             context,
@@ -326,9 +320,7 @@ impl Provider for Local {
             wait_for_ready: _,
         } = &start;
         if *tty {
-            return Err(
-                Invalid::new(Outcome::NothingChanged, "the provider has no terminals").into()
-            );
+            return Err(refusal("the provider has no terminals").into());
         }
         let (stack, state) = self.open(envelope.as_ref(), plan.as_ref())?;
         check_workload(&stack, workload)?;

@@ -12,7 +12,7 @@ use counterpart_plugin_sdk::{Outcome, State};
 
 use crate::backups::Backup;
 use crate::site::{Site, blocking};
-use crate::stack::{Stack, StackState, machine, unchanged};
+use crate::stack::{Stack, StackState, machine, refusal, unchanged};
 
 /// Backups that fit together and to the stack.
 pub(crate) struct Restore {
@@ -44,7 +44,7 @@ impl Restore {
         if data.as_ref().is_some_and(|backup| backup.is_folder != restored.command.is_some()) {
             let message = "a command and the list of notes cannot use each other's data; \
                            also restore the backup of the state from the same time";
-            return Err(Invalid::new(Outcome::NothingChanged, message).into());
+            return Err(refusal(message).into());
         }
         Ok(Self { stack: stack.clone(), data, present: present.clone(), restored })
     }
@@ -114,7 +114,7 @@ fn only(backups: &[Backup], class: DataClass) -> Result<Option<Backup>, Invalid>
             "`{}` and `{}` are backups of the same data; name one of them",
             first.id, second.id
         );
-        return Err(Invalid::new(Outcome::NothingChanged, message));
+        return Err(refusal(message));
     }
     Ok(Some(first.clone()))
 }

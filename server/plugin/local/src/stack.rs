@@ -99,7 +99,7 @@ impl Stack {
             || !name.bytes().all(is_safe)
         {
             let message = "the name of the stack must consist of letters, digits, `-`, `_` and `.`";
-            return Err(Invalid::new(Outcome::NothingChanged, message));
+            return Err(refusal(message));
         }
         Ok(Self { folder: root.join(name) })
     }
@@ -149,4 +149,9 @@ pub(crate) fn machine(outcome: Outcome) -> impl Fn(io::Error) -> Upstream {
 /// Converts an error of the machine that occurred before anything was changed.
 pub(crate) fn unchanged(error: io::Error) -> Upstream {
     machine(Outcome::NothingChanged)(error)
+}
+
+/// The error for a request that's rejected before anything was changed.
+pub(crate) fn refusal(message: impl Into<String>) -> Invalid {
+    Invalid::new(Outcome::NothingChanged, message)
 }

@@ -135,7 +135,7 @@ fn extern_paths_keep_their_spelling() {
 fn messages_implement_name_with_or_without_the_option() {
     for prost in [Prost::new(), Prost::new().enable_type_names()] {
         let code = generate(&shop("names").prost(prost)).unwrap();
-        assert!(code.contains("impl ::prost::Name for Order"), "{code}");
+        assert!(code.contains("impl ::prost::Name for shop::v1::Order"), "{code}");
         assert!(code.contains("\"type.googleapis.com/shop.v1.Order\""), "{code}");
     }
 }

@@ -98,10 +98,15 @@ impl Secrets {
             if sensitive.is_exempt(&format!("{}{pointer}", join("", name)), 0) {
                 return replace_ranges(text, find_url_passwords(text), MASK);
             }
-            let suspected = self.suspected.lock();
-            let long = suspected.iter().filter(|secret| secret.len() >= DISTINCTIVE_LENGTH);
-            redact_patterns(&replace_ranges(text, find_secrets(text, long), MASK), MASK)
+            redact_patterns(&self.mask_copies(text), MASK)
         });
+    }
+
+    /// Masks the suspected secrets of any resource within a text, since references copy them.
+    pub(crate) fn mask_copies(&self, text: &str) -> String {
+        let suspected = self.suspected.lock();
+        let long = suspected.iter().filter(|secret| secret.len() >= DISTINCTIVE_LENGTH);
+        replace_ranges(text, find_secrets(text, long), MASK)
     }
 
     /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.

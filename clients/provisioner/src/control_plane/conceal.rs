@@ -53,7 +53,7 @@ impl ControlPlane {
                 if is_secret && !is_address && !text.is_empty() {
                     MASK.to_owned()
                 } else {
-                    secrets.redact_output(text)
+                    self.secrets.mask_copies(&secrets.redact_output(text))
                 }
             });
         }

@@ -49,7 +49,6 @@ fn run(flags: Flags) -> CommandResult {
 
 async fn serve(flags: Flags) -> CommandResult {
     let mut signals = Signals::listen()?;
-    flags.kubeconfig.as_deref().map_or(Ok(()), check_replaceable)?;
     let settings = Settings {
         listen: flags.listen,
         url: flags.url,
@@ -63,6 +62,8 @@ async fn serve(flags: Flags) -> CommandResult {
         "this control plane is for trying and testing; use a real kcp for everything that matters"
     );
     if let Some(path) = &flags.kubeconfig {
+        // Only now does a new data file exist, which may have been given the same path.
+        check_replaceable(path)?;
         write_private(path, &plane.kubeconfig()).map_err(|error| Failure::in_file(path, &error))?;
     }
     _ = print(&format!("listening on {}\n", plane.url()))?;

@@ -1,7 +1,10 @@
 //! What a reviewer sees of a plan besides its description.
 
 use counterpart_provisioner_starter::{Details, Failure, Target};
-use counterpart_secret_names::{has_reference_as_password, is_secret_name, looks_like_reference};
+use counterpart_secret_names::{
+    find_url_passwords, has_reference_as_password, is_secret_name, looks_like_reference,
+    redact_patterns,
+};
 use counterpart_tofu::{
     Plan, SecretSettings, Variables, Workspace, check_unambiguous, local_states, texts,
 };
@@ -17,14 +20,24 @@ pub(super) async fn of_plan(
     variables: &Variables,
 ) -> Result<Details, Failure> {
     // Users read this text, and the module need not mark the credentials of the operator.
-    let unmarked = SecretSettings::default();
-    let mut secrets = unmarked.texts(variables);
-    secrets.extend(unmarked.texts(&workspace.applied_variables()?.unwrap_or_default()));
+    let applied = workspace.applied_variables()?.unwrap_or_default();
+    let outputs =
+        plan.outputs().iter().map(|(name, it)| (name.clone(), it.value.clone())).collect();
+    let secrets: Vec<_> = [variables, &applied, &outputs].into_iter().flat_map(unmarked).collect();
 
     let mut details = Details::default();
     details.text = workspace.describe(plan, secrets).await?;
     details.warnings = plan.warnings().to_vec();
     Ok(details)
+}
+
+/// The values with a secret's name, and those that contain a secret, as a connection string can.
+fn unmarked(values: &Variables) -> impl Iterator<Item = String> {
+    // The control plane hides a URL's password by itself, and keeps the rest readable.
+    let has_secret =
+        |text: &&str| find_url_passwords(text).is_empty() && redact_patterns(text, "") != *text;
+    let all = values.values().flat_map(|value| texts(value, "")).map(|(_, text)| text);
+    all.filter(has_secret).map(str::to_owned).chain(SecretSettings::default().texts(values))
 }
 
 impl Module {

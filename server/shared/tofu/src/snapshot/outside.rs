@@ -14,8 +14,10 @@ pub(super) fn unlisted(root: &Path, listing: &Listing<'_>) -> Vec<PathBuf> {
             let places = |path: &str| [normalize(&module.join(path)), normalize(Path::new(path))];
             for rest in code_lines(&text).flat_map(paths_to_parents) {
                 // A shell command may create a directory, but its script has to exist.
-                let mut scripts =
-                    rest.split_once(' ').into_iter().flat_map(|(word, _)| places(word));
+                let mut scripts = rest
+                    .split_once([' ', '\\', '\''])
+                    .into_iter()
+                    .flat_map(|(word, _)| places(word));
                 let mut paths = fixed_start(rest).into_iter().flat_map(places);
                 let existing = paths
                     .find(|path| root.join(path).exists())

@@ -169,15 +169,18 @@ fn a_snapshot_names_the_files_that_it_leaves_out() {
           e = "wait..."
           f = "mkdir ${path.module}/../build && cd ${var.dir}"
           g = "sh ${path.module}/../run.sh ${var.stage}"
+          h = "\"${path.module}/../up.sh\" a && '${path.module}/../wait.sh'"
         }
     "#;
     let Some(fixture) = Fixture::new(module) else { return };
     fixture.write("names/main.tf", r#"locals { a = file("${path.module}/../list") }"#);
-    for name in ["policies/a", "pages/a.html", "list", "commented", "build/a", "run.sh"] {
+    for name in
+        ["policies/a", "pages/a.html", "list", "commented", "build/a", "run.sh", "up.sh", "wait.sh"]
+    {
         fixture.write(name, "");
     }
     let snapshot = Snapshot::read(&fixture.path("module")).unwrap();
-    let expected = ["../list", "../pages", "../policies", "../run.sh"];
+    let expected = ["../list", "../pages", "../policies", "../run.sh", "../up.sh", "../wait.sh"];
     assert_eq!(snapshot.left_out(), expected.map(Path::new));
 }
 

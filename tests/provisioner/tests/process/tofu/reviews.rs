@@ -172,10 +172,13 @@ fn a_variable_that_the_operator_stops_setting_is_drift() {
 fn a_url_under_a_secret_name_is_hidden_unless_it_is_a_secrets_address() {
     let Some(mut scene) = Scene::new() else { return };
     let hook = r#"output "hook_secret" { value = "https://hooks.test/T0/blue-otter" }"#;
-    let module = NOTE.replace(r#"output "key""#, r#"output "password""#) + hook;
+    let copy = r#"output "note" { value = var.note }"#;
+    let module = NOTE.replace(r#"output "key""#, r#"output "password""#) + hook + "\n" + copy;
     scene.world.write("module/main.tf", &module);
     scene.configure("module".as_ref(), "name_variable = 'name'", &Map::new());
-    scene.declare(&[resource("one", &json!({ "note": "a" }))]);
+    scene.declare(&[resource("one", &json!({ "note": "h=1 password=red-otter" }))]);
+    let plan = scene.world.json(&["plan"]).to_string();
+    assert!(plan.contains("hook_secret") && !plan.contains("-otter"), "{plan}");
     scene.expect(&["apply", "--yes"], 0, "succeeded");
 
     let outputs = &scene.world.json(&["status"])[0]["outputs"];
@@ -189,6 +192,7 @@ fn a_url_under_a_secret_name_is_hidden_unless_it_is_a_secrets_address() {
     };
     declare("${{ one.hook_secret }}");
     scene.expect(&["apply", "--yes"], 0, "succeeded");
+    assert!(!scene.world.json(&["status"]).to_string().contains("blue-otter"));
     declare("at ${{ one.hook_secret }}");
     let plan = scene.world.json(&["plan"]).to_string();
     assert!(plan.contains("at (sensitive)") && !plan.contains("blue-otter"), "{plan}");

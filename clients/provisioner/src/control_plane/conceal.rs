@@ -43,8 +43,9 @@ impl ControlPlane {
 
         for (name, output) in &mut record.outputs {
             replace_texts(output, |pointer, text| {
+                let pointer = format!("{}{pointer}", join("", name));
                 let is_secret = marks.is_marked(name)
-                    || marks.has_secret_name(&format!("{}{pointer}", join("", name)))
+                    || marks.has_secret_name(&pointer)
                     || text.contains("PRIVATE KEY-----");
                 // A marked output is a secret's address. Under a mere name, a URL can be the secret
                 // itself, as a webhook's is.
@@ -52,8 +53,10 @@ impl ControlPlane {
                     marks.is_marked(name) && is_reference_to_secret(text) && !text.contains('?');
                 if is_secret && !is_address && !text.is_empty() {
                     MASK.to_owned()
+                } else if marks.is_exempt(&pointer, 0) {
+                    secrets.redact_output(text)
                 } else {
-                    self.secrets.mask_copies(&secrets.redact_output(text))
+                    secrets.redact_output(&self.secrets.mask_copies(text))
                 }
             });
         }

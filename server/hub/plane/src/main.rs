@@ -78,7 +78,8 @@ fn check_replaceable(path: &Path) -> Result<(), Failure> {
     let text = String::from_utf8_lossy(&text);
     // The user may have merged the plane's clusters with their own.
     let own_clusters = text.matches("://kcp-admin:").count();
-    if text.is_empty() || own_clusters > 0 && own_clusters == text.matches("server").count() {
+    let clusters = text.replace('"', "").matches("server: ").count();
+    if text.is_empty() || own_clusters > 0 && own_clusters == clusters {
         return Ok(());
     }
     Err(Failure::new(format!(

@@ -2,8 +2,7 @@
 
 use counterpart_provisioner_starter::{Details, Failure, Target};
 use counterpart_secret_names::{
-    find_url_passwords, has_reference_as_password, is_secret_name, looks_like_reference,
-    redact_patterns,
+    has_reference_as_password, is_secret_name, looks_like_reference, redact_patterns,
 };
 use counterpart_tofu::{
     Plan, SecretSettings, Variables, Workspace, check_unambiguous, local_states, texts,
@@ -20,24 +19,20 @@ pub(super) async fn of_plan(
     variables: &Variables,
 ) -> Result<Details, Failure> {
     // Users read this text, and the module need not mark the credentials of the operator.
-    let applied = workspace.applied_variables()?.unwrap_or_default();
-    let outputs =
-        plan.outputs().iter().map(|(name, it)| (name.clone(), it.value.clone())).collect();
-    let secrets: Vec<_> = [variables, &applied, &outputs].into_iter().flat_map(unmarked).collect();
+    let unmarked = SecretSettings::default();
+    let mut secrets = unmarked.texts(variables);
+    secrets.extend(unmarked.texts(&workspace.applied_variables()?.unwrap_or_default()));
+    let outputs = plan.outputs().iter().map(|(name, it)| (name.clone(), it.value.clone()));
+    // A short output, such as `shop` under `secret_name`, is often part of ordinary names too.
+    secrets.extend(unmarked.texts(&outputs.collect()).into_iter().filter(|text| text.len() >= 8));
 
+    // Word by word, this finds a connection string's `password=…`, but no attribute's `name = …`.
+    let text = workspace.describe(plan, secrets).await?;
+    let words = text.split_inclusive(char::is_whitespace);
     let mut details = Details::default();
-    details.text = workspace.describe(plan, secrets).await?;
+    details.text = words.map(|word| redact_patterns(word, "(sensitive)")).collect();
     details.warnings = plan.warnings().to_vec();
     Ok(details)
-}
-
-/// The values with a secret's name, and those that contain a secret, as a connection string can.
-fn unmarked(values: &Variables) -> impl Iterator<Item = String> {
-    // The control plane hides a URL's password by itself, and keeps the rest readable.
-    let has_secret =
-        |text: &&str| find_url_passwords(text).is_empty() && redact_patterns(text, "") != *text;
-    let all = values.values().flat_map(|value| texts(value, "")).map(|(_, text)| text);
-    all.filter(has_secret).map(str::to_owned).chain(SecretSettings::default().texts(values))
 }
 
 impl Module {

@@ -98,15 +98,13 @@ impl Secrets {
             if sensitive.is_exempt(&format!("{}{pointer}", join("", name)), 0) {
                 return replace_ranges(text, find_url_passwords(text), MASK);
             }
-            redact_patterns(&self.mask_copies(text), MASK)
+            redact_patterns(&replace_ranges(text, self.find_copies(text), MASK), MASK)
         });
     }
 
-    /// Masks the suspected secrets of any resource within a text, since references copy them.
-    pub(crate) fn mask_copies(&self, text: &str) -> String {
-        let suspected = self.suspected.lock();
-        let long = suspected.iter().filter(|secret| secret.len() >= DISTINCTIVE_LENGTH);
-        replace_ranges(text, find_secrets(text, long), MASK)
+    /// Finds the suspected secrets of any resource within a text, since references copy them.
+    pub(crate) fn find_copies(&self, text: &str) -> Vec<Range<usize>> {
+        find_secrets(text, self.suspected.lock().iter().filter(|it| it.len() >= DISTINCTIVE_LENGTH))
     }
 
     /// Has [`redact`](Self::redact) hide the strings in a setting that have a secret's name.
@@ -166,12 +164,12 @@ impl Secrets {
         replace_ranges(text, ranges, MASK)
     }
 
-    /// Hides the secrets in an output, and text that looks like one.
+    /// Hides an output's secrets, text that looks like one, and `ranges`.
     ///
     /// Without the values of `!env` and `!file`, the state only has digests. They're compared with
     /// each part between punctuation, such as the password in `app/hunter2@db`.
-    pub(crate) fn redact_output(&self, text: &str) -> String {
-        let mut ranges = self.find(text, &self.suspected.lock());
+    pub(crate) fn redact_output(&self, text: &str, mut ranges: Vec<Range<usize>>) -> String {
+        ranges.extend(self.find(text, &self.suspected.lock()));
         let known = self.known();
         if known.values().any(Option::is_none) {
             let is_searched = |(index, character): &(usize, char)| {

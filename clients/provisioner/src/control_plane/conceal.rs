@@ -53,10 +53,10 @@ impl ControlPlane {
                     marks.is_marked(name) && is_reference_to_secret(text) && !text.contains('?');
                 if is_secret && !is_address && !text.is_empty() {
                     MASK.to_owned()
-                } else if marks.is_exempt(&pointer, 0) {
-                    secrets.redact_output(text)
+                } else if is_address || marks.is_exempt(&pointer, 0) {
+                    secrets.redact_output(text, Vec::new())
                 } else {
-                    secrets.redact_output(&self.secrets.mask_copies(text))
+                    secrets.redact_output(text, self.secrets.find_copies(text))
                 }
             });
         }

@@ -23,14 +23,18 @@ pub(super) async fn of_plan(
     let mut secrets = unmarked.texts(variables);
     secrets.extend(unmarked.texts(&workspace.applied_variables()?.unwrap_or_default()));
     let outputs = plan.outputs().iter().map(|(name, it)| (name.clone(), it.value.clone()));
-    // A short output, such as `shop` under `secret_name`, is often part of ordinary names too.
-    secrets.extend(unmarked.texts(&outputs.collect()).into_iter().filter(|text| text.len() >= 8));
+    for text in unmarked.texts(&outputs.collect()) {
+        // An output such as `secret_name` can be part of an address, so only hide whole values.
+        let is_name = text.chars().all(|it| it.is_alphanumeric() || "-_".contains(it));
+        secrets.insert(if is_name { format!("{text:?}") } else { text });
+    }
 
-    // Word by word, this finds a connection string's `password=…`, but no attribute's `name = …`.
-    let text = workspace.describe(plan, secrets).await?;
-    let words = text.split_inclusive(char::is_whitespace);
     let mut details = Details::default();
-    details.text = words.map(|word| redact_patterns(word, "(sensitive)")).collect();
+    // Word by word, this finds a connection string's `password=…`, but no attribute's `name = …`.
+    for spaced in workspace.describe(plan, secrets).await?.split_inclusive([' ', '\n']) {
+        let word = spaced.trim_end();
+        details.text += &(redact_patterns(word, "(sensitive)") + &spaced[word.len()..]);
+    }
     details.warnings = plan.warnings().to_vec();
     Ok(details)
 }

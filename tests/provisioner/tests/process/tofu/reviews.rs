@@ -199,6 +199,22 @@ fn a_url_under_a_secret_name_is_hidden_unless_it_is_a_secrets_address() {
 }
 
 #[test]
+fn hiding_a_secret_keeps_the_plans_addresses_and_lines() {
+    let Some(mut scene) = Scene::new() else { return };
+    let outputs = r#"
+        output "secret_name" { value = "terraform" }
+        output "token" { value = "otter" }
+    "#;
+    scene.world.write("module/main.tf", &format!("{NOTE}{outputs}"));
+    scene.configure("module".as_ref(), "name_variable = 'name'", &Map::new());
+    scene.declare(&[resource("one", &json!({ "note": "DB_PASSWORD=" }))]);
+
+    let plan = scene.world.json(&["plan"]).to_string();
+    assert!(plan.contains("# terraform_data.note will be created"), "{plan}");
+    assert!(plan.contains(r"DB_PASSWORD=(sensitive)\n") && !plan.contains("otter"), "{plan}");
+}
+
+#[test]
 fn a_named_part_of_a_protected_resource_may_be_replaced() {
     let Some(scene) = Scene::with_note() else { return };
     scene.change("/apply", "created", &json!({ "note": "a" })).unwrap();

@@ -13,7 +13,7 @@ use std::ops::Range;
 
 use counterpart_core::redaction::{find_secrets, replace_ranges, secret_forms};
 use counterpart_secret_names::{find_url_passwords, redact_patterns};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 use serde_json::Value;
 
 use crate::files::SensitiveSettings;
@@ -139,10 +139,8 @@ impl Secrets {
 
     /// The value itself if it is not sealed, and nothing if the files do not have it any more.
     pub(crate) fn reveal(&self, value: &Value) -> Option<Value> {
-        sealed(value).map_or_else(
-            || Some(value.clone()),
-            |sealed| self.known().get(sealed).cloned().flatten(),
-        )
+        let Some(sealed) = sealed(value) else { return Some(value.clone()) };
+        self.known.lock().get(sealed)?.clone()
     }
 
     /// Hides the secrets that a provisioner repeats in a text.
@@ -170,7 +168,7 @@ impl Secrets {
     /// each part between punctuation, such as the password in `app/hunter2@db`.
     pub(crate) fn redact_output(&self, text: &str, mut ranges: Vec<Range<usize>>) -> String {
         ranges.extend(self.find(text, &self.suspected.lock()));
-        let known = self.known();
+        let known = self.known.lock();
         if known.values().any(Option::is_none) {
             let is_searched = |(index, character): &(usize, char)| {
                 *index < LONGEST_SEARCHED_TEXT && !character.is_alphanumeric()
@@ -197,7 +195,7 @@ impl Secrets {
 
     /// Only the digest of a replaced secret is left, and the provisioner may quote its value.
     fn redact_replaced(&self, text: String) -> String {
-        if self.known().values().any(Option::is_none) {
+        if self.known.lock().values().any(Option::is_none) {
             return replace_quotations(&text, MASK);
         }
         text
@@ -205,7 +203,7 @@ impl Secrets {
 
     /// Finds the sealed values and the `suspected` strings in a text.
     fn find(&self, text: &str, suspected: &BTreeSet<String>) -> Vec<Range<usize>> {
-        let known = self.known();
+        let known = self.known.lock();
         if known.is_empty() && suspected.is_empty() {
             return Vec::new();
         }
@@ -255,11 +253,11 @@ impl Secrets {
     /// From now on, [`redact`](Self::redact) hides the value.
     pub(crate) fn seal_value(&self, value: &Value) -> Value {
         if let Some(sealed) = sealed(value) {
-            self.known().entry(sealed.to_owned()).or_default();
+            self.known.lock().entry(sealed.to_owned()).or_default();
             return value.clone();
         }
         let sealed = self.sealed_form(value);
-        self.known().insert(sealed.clone(), Some(value.clone()));
+        self.known.lock().insert(sealed.clone(), Some(value.clone()));
         sealed.into()
     }
 
@@ -271,10 +269,6 @@ impl Secrets {
             }
         });
         sealed
-    }
-
-    fn known(&self) -> MutexGuard<'_, BTreeMap<String, Option<Value>>> {
-        self.known.lock()
     }
 }
 

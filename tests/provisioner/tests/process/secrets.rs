@@ -270,6 +270,18 @@ fn a_plan_hides_a_secret_within_a_setting_with_a_harmless_name() {
 }
 
 #[test]
+fn status_hides_all_of_a_secret_that_contains_another_resources() {
+    let site = Site::new();
+    site.cloud().host = "shop-prod/hunter2".to_owned();
+    let db = "db, settings: {password: shop-prod/hunter2}";
+    site.declare(&[db, "web, settings: {secret_name: shop-prod, password: shop-prod/hunter2}"], "");
+    site.expect(0, "apply", "prod/db: succeeded");
+
+    let printed = site.expect(0, "status", "(sensitive)");
+    assert!(!printed.contains("hunter2"), "{printed}");
+}
+
+#[test]
 fn status_hides_the_secrets_in_outputs_even_without_their_values() {
     let site = Site::new();
     site.cloud().host = "app/hunter-one@moon pg://app:hunter-two@moon".to_owned();

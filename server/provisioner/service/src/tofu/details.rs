@@ -33,7 +33,8 @@ pub(super) async fn of_plan(
     // Word by word, this finds a connection string's `password=…`, but no attribute's `name = …`.
     for spaced in workspace.describe(plan, secrets).await?.split_inclusive([' ', '\n']) {
         let word = spaced.trim_end();
-        details.text += &(redact_patterns(word, "(sensitive)") + &spaced[word.len()..]);
+        details.text += &redact_patterns(word, "(sensitive)");
+        details.text += &spaced[word.len()..];
     }
     details.warnings = plan.warnings().to_vec();
     Ok(details)

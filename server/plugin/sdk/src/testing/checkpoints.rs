@@ -1,6 +1,6 @@
 //! The host's side of checkpoints and of cancellation, for tests.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use counterpart_grpc::MAX_MESSAGE_SIZE;
 use plugin::types::ProviderState;
@@ -9,6 +9,7 @@ use plugin_checkpoints::types::provider::checkpoints::v1 as wire;
 use tokio::task::JoinHandle;
 
 use super::TestPlugin;
+use crate::checkpoint::lock;
 
 /// Stores the checkpoints of a provider in memory, until it is dropped.
 ///
@@ -92,8 +93,4 @@ impl Record {
         }
         wire::AcknowledgeRequest { id, failure: self.failure.clone() }
     }
-}
-
-fn lock(record: &Mutex<Record>) -> MutexGuard<'_, Record> {
-    record.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -58,15 +58,15 @@ impl Site {
     pub(crate) fn swap_data(&self) -> io::Result<()> {
         if self.data().exists() {
             remove_folder(&self.old_data())?;
-            self.rename(&self.data(), &self.old_data())?;
+            rename(&self.data(), &self.old_data())?;
         }
-        self.rename(&self.new_data(), &self.data())
+        rename(&self.new_data(), &self.data())
     }
 
     /// Undoes [`Self::swap_data`].
     pub(crate) fn swap_data_back(&self) -> io::Result<()> {
         if self.old_data().exists() {
-            self.rename(&self.data(), &self.new_data())?;
+            rename(&self.data(), &self.new_data())?;
             self.recover_data()?;
         }
         Ok(())
@@ -84,7 +84,7 @@ impl Site {
     /// Puts the old data back after an interrupted restore.
     pub(crate) fn recover_data(&self) -> io::Result<()> {
         if self.is_swapping_data() {
-            self.rename(&self.old_data(), &self.data())?;
+            rename(&self.old_data(), &self.data())?;
             remove_folder(&self.new_data())?;
         }
         Ok(())
@@ -96,11 +96,6 @@ impl Site {
             .try_for_each(|folder| remove_folder(folder))
     }
 
-    fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {
-        fs::rename(from, to)?;
-        counterpart_files::sync_directory(to)
-    }
-
     fn new_data(&self) -> PathBuf {
         self.folder.join("data.new")
     }
@@ -108,6 +103,11 @@ impl Site {
     fn old_data(&self) -> PathBuf {
         self.folder.join("data.old")
     }
+}
+
+fn rename(from: &Path, to: &Path) -> io::Result<()> {
+    fs::rename(from, to)?;
+    counterpart_files::sync_directory(to)
 }
 
 /// Deletes a folder if it exists, also if a program has made folders in it read-only, as Go does

@@ -61,7 +61,7 @@ async fn a_misspelled_variable_does_not_leave_the_server_open() {
         ("COUNTERPART_JWT_TYP", "COUNTERPART_JWT_TYPE"),
         ("COUNTERPART_PROVIDER_BUNDLE", "COUNTERPART_PROVIDER_BUNDLES"),
     ] {
-        let (code, text) = run(world.serving().env(typo, "value"));
+        let (code, text) = run(world.serving().env_remove(intended).env(typo, "value"));
         let message = format!("`{typo}` looks like `{intended}`");
         assert!(code == Some(2) && text.contains(&message), "{text}");
     }

@@ -24,17 +24,16 @@ pub(super) async fn of_plan(
     secrets.extend(unmarked.texts(&workspace.applied_variables()?.unwrap_or_default()));
     let outputs = plan.outputs().iter().map(|(name, it)| (name.clone(), it.value.clone()));
     for text in unmarked.texts(&outputs.collect()) {
-        // An output such as `secret_name` can be part of an address, so only hide whole values.
+        // Only hide a name as a whole value, since an address can contain it.
         let is_name = text.chars().all(|it| it.is_alphanumeric() || "-_".contains(it));
         secrets.insert(if is_name { format!("{text:?}") } else { text });
     }
 
     let mut details = Details::default();
     // Word by word, this finds a connection string's `password=…`, but no attribute's `name = …`.
-    for spaced in workspace.describe(plan, secrets).await?.split_inclusive([' ', '\n']) {
+    for spaced in workspace.describe(plan, secrets).await?.split_inclusive(char::is_whitespace) {
         let word = spaced.trim_end();
-        details.text += &redact_patterns(word, "(sensitive)");
-        details.text += &spaced[word.len()..];
+        details.text += &(redact_patterns(word, "(sensitive)") + &spaced[word.len()..]);
     }
     details.warnings = plan.warnings().to_vec();
     Ok(details)

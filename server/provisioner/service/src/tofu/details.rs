@@ -25,7 +25,7 @@ pub(super) async fn of_plan(
     let outputs = plan.outputs().iter().map(|(name, it)| (name.clone(), it.value.clone()));
     for text in unmarked.texts(&outputs.collect()) {
         // Only hide a name as a whole value, since an address can contain it.
-        let is_name = text.chars().all(|it| it.is_alphanumeric() || "-_".contains(it));
+        let is_name = text.chars().all(|it| it.is_alphabetic() || "-_".contains(it));
         secrets.insert(if is_name { format!("{text:?}") } else { text });
     }
 

@@ -204,6 +204,8 @@ fn hiding_a_secret_keeps_the_plans_addresses_and_lines() {
     let outputs = r#"
         output "secret_name" { value = "terraform" }
         output "token" { value = "otter" }
+        output "api_key" { value = "otter42" }
+        output "usage" { value = "login otter42" }
     "#;
     scene.world.write("module/main.tf", &format!("{NOTE}{outputs}"));
     scene.configure("module".as_ref(), "name_variable = 'name'", &Map::new());

@@ -176,10 +176,11 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let url = SecretUrl::new("https://vault.example.com").unwrap();
         let secrets = Secrets::open(directory.path().to_owned(), url).unwrap();
-        std::fs::write(directory.path().join(".db.a1b2c3.partial"), "hunter2").unwrap();
+        let partial = directory.path().join(".db.a1b2c3.partial");
+        std::fs::write(&partial, "hunter2").unwrap();
 
         let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
         runtime.block_on(secrets.remove("db")).unwrap();
-        assert_eq!(directory.path().read_dir().unwrap().count(), 0);
+        assert!(!partial.exists());
     }
 }

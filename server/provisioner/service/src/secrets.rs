@@ -175,12 +175,12 @@ mod tests {
     fn a_removal_includes_what_a_killed_write_left() {
         let directory = tempfile::tempdir().unwrap();
         let url = SecretUrl::new("https://vault.example.com").unwrap();
+        // Opening an empty directory would add a `.gitignore`.
+        std::fs::write(directory.path().join(".db.a1b2c3.partial"), "hunter2").unwrap();
         let secrets = Secrets::open(directory.path().to_owned(), url).unwrap();
-        let partial = directory.path().join(".db.a1b2c3.partial");
-        std::fs::write(&partial, "hunter2").unwrap();
 
         let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
         runtime.block_on(secrets.remove("db")).unwrap();
-        assert!(!partial.exists());
+        assert_eq!(directory.path().read_dir().unwrap().count(), 0);
     }
 }

@@ -3,14 +3,14 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, Paths, relative};
-use counterpart_diagnostic::render::escape;
+use counterpart_diagnostic::{Action, render::escape};
 
 use crate::project::{exists, normalized};
 use crate::shell;
 use crate::target::Target;
 
 /// `name` is the start of the file's name, such as `repairs`.
-pub(crate) fn print(target: &Target, name: &str, actions: &[String]) -> Result<(), String> {
+pub(crate) fn print(target: &Target, name: &str, actions: &[Action]) -> Result<(), String> {
     let mut file = format!("{name}.overlay.yaml");
     for number in 2.. {
         if !exists(Path::new(&file)) {
@@ -42,6 +42,6 @@ pub(crate) fn print(target: &Target, name: &str, actions: &[String]) -> Result<(
         "  help: save the following as `{file}`, {step}\n    overlay: 1.1.0\n    \
          info: {{ title: Suggested {name}, version: 1.0.0 }}\n    actions:"
     );
-    actions.iter().for_each(|action| eprintln!("      - {}", escape(action)));
+    actions.iter().for_each(|action| eprintln!("      - {}", escape(&action.to_string())));
     Ok(())
 }

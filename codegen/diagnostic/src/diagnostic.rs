@@ -1,6 +1,6 @@
 //! One diagnostic, and the list that every stage fills.
 
-use crate::{Code, Loss, LossKind, ServerRule, Span, codes};
+use crate::{Action, Code, Loss, LossKind, ServerRule, Span, codes};
 use std::collections::HashSet;
 
 /// How a diagnostic affects generation, most severe first.
@@ -66,8 +66,8 @@ pub struct Diagnostic {
     pub notes: Vec<String>,
     /// How to fix the problem.
     pub help: Option<String>,
-    /// The overlay actions that apply the help, in order. Each is a line of YAML without backticks.
-    pub actions: Vec<String>,
+    /// The overlay actions that apply the help, in order.
+    pub actions: Vec<Action>,
     /// Who gets an error instead.
     pub error_for: Option<ErrorFor>,
 }
@@ -147,7 +147,7 @@ impl Diagnostic {
 
     /// Sets the help text, and the overlay actions that apply it.
     #[must_use]
-    pub fn help_with_actions(self, help: &str, actions: &[String]) -> Self {
+    pub fn help_with_actions(self, help: &str, actions: &[Action]) -> Self {
         Self { actions: actions.to_vec(), ..self.help(help) }
     }
 
@@ -166,7 +166,8 @@ impl Diagnostic {
         if self.actions.is_empty() {
             return Some(help);
         }
-        Some(format!("{help}; in an overlay: `{}`", self.actions.join("`, `")))
+        let actions: Vec<_> = self.actions.iter().map(Action::to_string).collect();
+        Some(format!("{help}; in an overlay: `{}`", actions.join("`, `")))
     }
 
     /// If `text` contains an invisible character, reports it as the cause and replaces the help.

@@ -23,6 +23,7 @@
 //! This crate is part of Counterpart's code generator. To generate code, use the `counterpart` CLI
 //! or the `counterpart-build` library.
 
+mod action;
 mod code;
 pub mod codes;
 mod diagnostic;
@@ -32,6 +33,7 @@ mod source;
 mod suggest;
 mod text;
 
+pub use action::{Action, Change, Target};
 pub use code::{Code, ServerRule};
 pub use diagnostic::{Diagnostic, Diagnostics, ErrorFor, Label, Losses, Severity};
 pub use loss::{Loss, LossKind};

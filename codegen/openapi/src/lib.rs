@@ -56,7 +56,7 @@ pub use remainder::{add_written_values, remainder};
 #[doc(hidden)]
 pub use {
     expand::expand_for_progenitor,
-    lower::overlay::{Action, Change, json_path, member_step, node_at, quoted as path_string},
+    lower::overlay::{json_path, member_step, node_at, quoted as path_string},
     lower::paging::{
         CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
         may_be_paged,

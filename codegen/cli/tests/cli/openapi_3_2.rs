@@ -50,7 +50,7 @@ fn repair(root: &Path, code: &str) -> Vec<Diagnostic> {
     let actions = found
         .iter()
         .flat_map(|one| &one.actions)
-        .map(String::as_str)
+        .map(ToString::to_string)
         .collect::<Vec<_>>()
         .join(", ");
     fs::write(root.join("overlay.yaml"), format!("overlay: 1.0.0\nactions: [{actions}]")).unwrap();
@@ -136,7 +136,7 @@ fn the_overlay_for_a_security_requirement_by_uri_keeps_the_scheme() {
     let schemes =
         "components: { securitySchemes: { key: { type: apiKey, in: header, name: X-Key } } }";
     let found = repair(&project("3.2-security", &operation, schemes), "CP1560");
-    let actions: Vec<&str> = found[0].actions.iter().map(String::as_str).collect();
+    let actions: Vec<_> = found[0].actions.iter().map(ToString::to_string).collect();
     assert!(
         actions.len() == 2 && actions[1].ends_with(r#"update: { "key": [] } }"#),
         "{actions:?}"

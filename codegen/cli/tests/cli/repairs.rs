@@ -16,7 +16,7 @@ use crate::command::folder;
 const RENAMING: [&Code; 2] = [codes::operation::PATH_COLON, codes::lint::HASHED_OPERATION_ID];
 
 /// The tolerant client for a document with these actions. `None` if the file is no OpenAPI document.
-fn generate(document: &Path, actions: &[&str], scratch: &Path) -> Option<Product> {
+fn generate(document: &Path, actions: &[String], scratch: &Path) -> Option<Product> {
     let overlay = scratch.join("overlay.yaml");
     fs::write(&overlay, format!("overlay: 1.0.0\nactions: [{}]", actions.join(", "))).unwrap();
     let build = Build::new(document).name("api").overlay(overlay);
@@ -45,7 +45,7 @@ fn apply_each(document: &Path, scratch: &Path) -> BTreeSet<&'static str> {
         if found.code == codes::lint::UNDESCRIBED_BODY && applied.contains(found.code.id) {
             continue;
         }
-        let actions: Vec<&str> = found.actions.iter().map(String::as_str).collect();
+        let actions: Vec<_> = found.actions.iter().map(ToString::to_string).collect();
         let after = generate(document, &actions, scratch).unwrap();
         let case = format!("{}: {actions:?}", document.display());
 
@@ -111,8 +111,12 @@ fn all_actions_together_leave_no_loss() {
         let lost = losses(&before);
         assert!(!lost.is_empty() && lost.iter().all(|(_, code)| code.is_some()), "{lost:?}");
 
-        let actions: Vec<&str> =
-            before.diagnostics.iter().flat_map(|one| &one.actions).map(String::as_str).collect();
+        let actions: Vec<_> = before
+            .diagnostics
+            .iter()
+            .flat_map(|one| &one.actions)
+            .map(ToString::to_string)
+            .collect();
         let after = generate(&document, &actions, &scratch).unwrap();
         assert_eq!(losses(&after), BTreeSet::new(), "{}", document.display());
         assert_eq!(operations(&after).len(), after.declared);

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_diagnostic::Change;
 use counterpart_document::load::{Identity, Node};
 use counterpart_model::Literal;
-use counterpart_openapi::{Action, Change, json_path};
+use counterpart_openapi::json_path;
 
 use super::source::Source;
 
@@ -50,9 +51,13 @@ impl Actions {
 
     /// Adds an action that a later one needs.
     pub(super) fn prepare(&mut self, target: &str, description: &str, change: Change<Literal>) {
-        let action = Action { target: target.to_owned(), change };
-        let [target, change] = action.into_properties(|literal| literal);
-        self.list.push(object([target, ("description", text(&format!("{description}."))), change]));
+        let change = match change {
+            Change::Update(value) => ("update", value),
+            Change::Remove => ("remove", Literal::Boolean(true)),
+            Change::Copy(source) => ("copy", Literal::String(source)),
+        };
+        let description = ("description", text(&format!("{description}.")));
+        self.list.push(object([("target", text(target)), description, change]));
     }
 
     /// Makes room for the next action, whose update would otherwise merge with this value.

@@ -5,9 +5,10 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_diagnostic::Change;
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
-use counterpart_openapi::{Change, identifiers::pascal, literal};
+use counterpart_openapi::{identifiers::pascal, literal};
 
 use super::action::{Actions, object, text};
 use super::shape::Shape;

@@ -5,8 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_diagnostic::Change;
 use counterpart_model::Status;
-use counterpart_openapi::{Change, member_step};
+use counterpart_openapi::member_step;
 use counterpart_values::resources::title;
 use reqwest::Url;
 

@@ -5,9 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_diagnostic::Change;
 use counterpart_document::load::{Identity, Node};
 use counterpart_model::{Literal, Operation};
-use counterpart_openapi::{Change, literal, path_string};
+use counterpart_openapi::{literal, path_string};
 use counterpart_values::json;
 use counterpart_values::resources::title;
 use itertools::Itertools;

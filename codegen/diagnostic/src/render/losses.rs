@@ -79,7 +79,7 @@ fn entry(kind: LossKind, losses: &[&Loss], sources: Option<&Sources>, style: Sty
         out += &format!("  help: {}{end}\n", escape(advice));
     }
     for action in &repairs {
-        out += &format!("  - {}\n", escape(action));
+        out += &format!("  - {}\n", escape(&action.to_string()));
     }
     out
 }

@@ -1,5 +1,5 @@
 //! Actions of overlays, which the help of a diagnostic offers for a document that the user cannot
-//! edit. `conform --write-overlay` builds its own with the same [`Action`] and [`json_path`].
+//! edit. `conform --write-overlay` builds its own with the same [`json_path`].
 //!
 //! An offered action is right whatever the server does, unless its advice says what it assumes.
 //! Each function returns the actions for one change, or none if an overlay cannot reach the value.
@@ -7,6 +7,7 @@
 use super::schema::literal;
 use super::{path, status};
 use crate::files::reference_to;
+use counterpart_diagnostic::{Action, Target};
 use counterpart_document::load::{Node, Workspace};
 use counterpart_model::{Literal, Method, Origin};
 
@@ -16,70 +17,27 @@ pub(super) const FILE: &str = "{ type: string, format: binary }";
 /// The `content` of a body that can be anything.
 pub(super) const ANY_CONTENT: &str = "{ '*/*': {} }";
 
-/// An action of an overlay. `V` is the type of an update's value.
-#[derive(Debug, Clone)]
-pub struct Action<V> {
-    /// A JSONPath.
-    pub target: String,
-    pub change: Change<V>,
-}
-
-#[derive(Debug, Clone)]
-pub enum Change<V> {
-    Update(V),
-    Remove,
-    /// With the JSONPath of the source. It needs Overlay 1.1.
-    Copy(String),
-}
-
-impl<V> Action<V> {
-    /// The action's properties, `target` first. `value` converts a literal to the update's type.
-    pub fn into_properties(self, value: impl Fn(Literal) -> V) -> [(&'static str, V); 2] {
-        let change = match self.change {
-            Change::Update(update) => ("update", update),
-            Change::Remove => ("remove", value(Literal::Boolean(true))),
-            Change::Copy(source) => ("copy", value(Literal::String(source))),
-        };
-        [("target", value(Literal::String(self.target))), change]
-    }
-}
-
 /// Merges a value into an object.
-pub(super) fn update(workspace: &Workspace, object: Node<'_>, value: &str) -> Vec<String> {
-    target(workspace, object).iter().map(|path| update_at(path, value)).collect()
+pub(super) fn update(workspace: &Workspace, object: Node<'_>, value: &str) -> Vec<Action> {
+    target(workspace, object).iter().map(|path| path.update(value)).collect()
 }
 
 /// Removes a property of an object, and then merges a value into the object. An update alone would
 /// keep the content of that property.
-pub(super) fn replace(workspace: &Workspace, property: Node<'_>, value: &str) -> Vec<String> {
+pub(super) fn replace(workspace: &Workspace, property: Node<'_>, value: &str) -> Vec<Action> {
     let object = property.parent().and_then(|object| target(workspace, object));
     match (target(workspace, property), object) {
-        (Some(property), Some(object)) => vec![remove_at(&property), update_at(&object, value)],
+        (Some(property), Some(object)) => vec![property.remove(), object.update(value)],
         _ => Vec::new(),
     }
 }
 
-/// The action that merges a value into all that a JSONPath selects.
-pub(super) fn update_at(path: &str, value: &str) -> String {
-    in_one_line(path, Change::Update(value.to_owned()))
-}
-
-/// The action that removes all that a JSONPath selects.
-pub(super) fn remove_at(path: &str) -> String {
-    in_one_line(path, Change::Remove)
-}
-
-/// Returns the action that merges the value at the JSONPath `source` into the one at `path`.
-pub(super) fn copy_to(path: &str, source: &str) -> String {
-    in_one_line(path, Change::Copy(source.to_owned()))
-}
-
 /// Returns the actions that copy an object's member to a new key next to it.
-pub(super) fn copy_as(workspace: &Workspace, member: Node<'_>, key: &str) -> Option<Vec<String>> {
+pub(super) fn copy_as(workspace: &Workspace, member: Node<'_>, key: &str) -> Option<Vec<Action>> {
     let object = target(workspace, member.parent()?)?;
     Some(vec![
-        update_at(&object, &format!("{{ {key}: {{}} }}")),
-        copy_to(&(object + &member_step(key)), &target(workspace, member)?),
+        object.update(&format!("{{ {key}: {{}} }}")),
+        object.join(&member_step(key)).copy_from(&target(workspace, member)?),
     ])
 }
 
@@ -88,7 +46,7 @@ pub(super) fn add_success(
     workspace: &Workspace,
     operation: Node<'_>,
     response: &str,
-) -> Vec<String> {
+) -> Vec<Action> {
     update(workspace, operation, &format!("{{ responses: {{ 2XX: {response} }} }}"))
 }
 
@@ -135,19 +93,23 @@ pub fn node_at<'w>(workspace: &'w Workspace, origin: &Origin) -> Option<Node<'w>
 
 /// The JSONPath of a value. `None` if it is in another file, which overlays do not change, or if
 /// its place in a document of Swagger 2.0 is unknown.
-pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
+pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<Target> {
     if node.source() != workspace.root().source() || workspace.is_in_followed_section(node) {
         return None;
     }
 
-    if !workspace.is_converted() {
-        return Some(json_path(node, &|_| ""));
+    let node = if workspace.is_converted() { before_copying(workspace, node)? } else { node };
+    let steps: Vec<String> = node.ancestors().filter_map(step).collect();
+    let mut steps: Vec<&str> = steps.iter().rev().map(String::as_str).collect();
+    if workspace.is_converted() {
+        steps = in_swagger(&steps)?;
     }
 
-    let node = before_copying(workspace, node)?;
-    let steps: Vec<String> = node.ancestors().filter_map(step).collect();
-    let steps: Vec<&str> = steps.iter().rev().map(String::as_str).collect();
-    Some(format!("${}", in_swagger(&steps)?.concat()))
+    let [".paths", _, rest @ ..] = steps.as_slice() else {
+        return Some(Target::new(&steps.concat()));
+    };
+    let item = node.ancestors().find(|item| item.parent() == workspace.root().get("paths"))?;
+    Some(Target { paths: keys(item), steps: rest.concat() })
 }
 
 /// The JSONPath of a value in its file: `$.paths['/pets'].get`. For each value on the way, `moved`
@@ -173,12 +135,10 @@ pub(super) fn yaml_string(text: &str) -> String {
     Literal::String(text.to_owned()).to_json()
 }
 
-fn in_one_line(path: &str, change: Change<String>) -> String {
-    let action = Action { target: path.to_owned(), change };
-    let properties = action.into_properties(|literal| literal.to_json());
-    let properties = properties.map(|(name, value)| format!("{name}: {value}")).join(", ");
-    // A backtick would end the action in the help. Only strings in double quotes can have one.
-    format!("{{ {properties} }}").replace('`', r"\u0060")
+/// The quoted keys that select an object's member. A path that needs a repair has both of its keys,
+/// so that an action can run before or after that repair.
+fn keys(member: Node<'_>) -> Vec<String> {
+    member.key().into_iter().chain(repaired_path(member).as_deref()).map(quoted).collect()
 }
 
 /// The step from its parent to a value. Items are selected by their names if possible, since other
@@ -186,11 +146,12 @@ fn in_one_line(path: &str, change: Change<String>) -> String {
 fn step(node: Node<'_>) -> Option<String> {
     let parent = node.parent()?;
     if let Some(name) = node.key() {
-        // Selecting both keys lets the action run before or after the path is repaired.
-        if let Some(repaired) = repaired_path(node) {
-            return Some(format!("[{},{}]", quoted(name), quoted(&repaired)));
-        }
-        return Some(member_step(name));
+        let keys = keys(node);
+        return Some(if keys.len() > 1 {
+            format!("[{}]", keys.join(","))
+        } else {
+            member_step(name)
+        });
     }
     if let Some(text) = node.as_str() {
         return Some(format!("[?@ == {}]", quoted(text)));

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
 
 use counterpart_core::formats::json_pointer;
-use counterpart_diagnostic::{Diagnostics, codes};
+use counterpart_diagnostic::{Action, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::Literal;
@@ -66,17 +66,14 @@ pub(super) fn explain(resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the actions that replace the reference with all entries of the section.
-fn actions<'w>(resolver: &Resolver<'w>, section: Node<'w>) -> Vec<String> {
+fn actions<'w>(resolver: &Resolver<'w>, section: Node<'w>) -> Vec<Action> {
     let workspace = resolver.workspace();
     let Some(path) = overlay::target(workspace, section) else { return Vec::new() };
     match entries(resolver, section) {
         Some(Literal::Object(mut entries)) if !entries.is_empty() => {
             // An entry next to the reference takes precedence.
             entries.retain(|(name, _)| section.get(name).is_none());
-            vec![
-                overlay::remove_at(&format!("{path}['$ref']")),
-                overlay::update_at(&path, &Literal::Object(entries).to_json()),
-            ]
+            vec![path.join("['$ref']").remove(), path.update(&Literal::Object(entries).to_json())]
         }
         Some(list @ Literal::Array(_)) => {
             let name = yaml_string(section.key().unwrap_or_default());

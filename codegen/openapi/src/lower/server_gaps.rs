@@ -4,7 +4,7 @@
 use super::Lowered;
 use super::media_type::{Family, essence, family};
 use super::overlay;
-use counterpart_diagnostic::Span;
+use counterpart_diagnostic::{Action, Span, Target};
 use counterpart_document::load::{Node, Workspace};
 use counterpart_model::{Media, Operation, Origin};
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,7 +15,7 @@ pub struct ServerGaps {
     /// The number of operations that need each status, but don't declare it.
     pub statuses: BTreeMap<u16, usize>,
     /// The overlay actions that add those responses.
-    pub actions: Vec<String>,
+    pub actions: Vec<Action>,
     /// The operations that an overlay can't reach, with the entries to add to their `responses`.
     pub edits: BTreeMap<Span, Vec<String>>,
     /// The number of request bodies that lose each media type.
@@ -46,17 +46,18 @@ impl ServerGaps {
             if entries.is_empty() {
                 continue;
             }
-            if let Some([before, path, after]) = split_target(workspace, &operation.origin) {
-                paths.entry((before, after, entries)).or_default().insert(path);
+            let node = overlay::node_at(workspace, &operation.origin);
+            if let Some(target) = node.and_then(|node| overlay::target(workspace, node)) {
+                paths.entry((target.steps, entries)).or_default().extend(target.paths);
             } else {
                 gaps.edits.insert(operation.origin.span, entries);
             }
         }
 
-        for ((before, after, entries), paths) in paths {
-            let target = format!("{before}{}{after}", Vec::from_iter(paths).join(","));
+        for ((steps, entries), paths) in paths {
+            let target = Target { paths: Vec::from_iter(paths), steps };
             let update = format!("{{ responses: {{ {} }} }}", entries.join(", "));
-            gaps.actions.push(overlay::update_at(&target, &update));
+            gaps.actions.push(target.update(&update));
         }
         gaps
     }
@@ -90,15 +91,4 @@ fn dropped(workspace: &Workspace, body: &Origin, kept: &[Media]) -> BTreeSet<Str
     let listed = content.into_iter().flat_map(Node::members).filter_map(|one| essence(one.name));
     let kept: Vec<String> = kept.iter().filter_map(|media| essence(&media.media_type)).collect();
     listed.filter(|name| !kept.contains(name)).collect()
-}
-
-/// Splits an operation's JSONPath around its quoted path, if it has one.
-fn split_target(workspace: &Workspace, operation: &Origin) -> Option<[String; 3]> {
-    let node = overlay::node_at(workspace, operation)?;
-    let target = overlay::target(workspace, node)?;
-    let path = overlay::quoted(node.parent()?.key()?);
-    Some(match target.split_once(&path) {
-        Some((before, after)) => [before.to_owned(), path, after.to_owned()],
-        None => [target, String::new(), String::new()],
-    })
 }

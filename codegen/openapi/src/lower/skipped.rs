@@ -8,7 +8,9 @@ use super::context::Lowering;
 use super::operation::Site;
 use super::overlay;
 use super::path_item::declared_operations;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, ErrorFor, LossKind, Severity, Span, codes};
+use counterpart_diagnostic::{
+    Action, Diagnostic, Diagnostics, ErrorFor, LossKind, Severity, Span, Target, codes,
+};
 use counterpart_document::load::place::ADDITIONAL_OPERATIONS;
 use counterpart_document::load::{Node, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
@@ -29,7 +31,7 @@ pub(super) struct Skipped<'a> {
 }
 
 /// An advice, and the actions of an overlay that carry it out.
-pub(super) type Repair = (&'static str, Vec<String>);
+pub(super) type Repair = (&'static str, Vec<Action>);
 
 impl Skipped<'_> {
     /// Records a part that is lost because of the diagnostics at these positions.
@@ -157,11 +159,11 @@ fn can_skip(found: &Diagnostic) -> bool {
 
 /// The actions that replace a broken reference with something that accepts any content. They
 /// apply to all references with that target, of which a document can have hundreds.
-fn without_target(workspace: &Workspace, reference: Node<'_>, position: Position) -> Vec<String> {
+fn without_target(workspace: &Workspace, reference: Node<'_>, position: Position) -> Vec<Action> {
     let is_in_root = reference.source() == workspace.root().source();
     let Some(target) = reference.as_str().filter(|_| is_in_root) else { return Vec::new() };
-    let all = format!("$..[?@['$ref'] == {}]", overlay::quoted(target));
-    let removal = overlay::remove_at(&format!("{all}['$ref']"));
+    let all = Target::new(&format!("..[?@['$ref'] == {}]", overlay::quoted(target)));
+    let removal = all.join("['$ref']").remove();
 
     let object = reference.parent();
     let list = object.and_then(Node::parent);
@@ -173,5 +175,5 @@ fn without_target(workspace: &Workspace, reference: Node<'_>, position: Position
         }
         _ => return Vec::new(),
     };
-    vec![overlay::update_at(&all, &replacement), removal]
+    vec![all.update(&replacement), removal]
 }

@@ -19,7 +19,7 @@ const KEYWORDS: &[&str] =
     &["then", "else", "dependentSchemas", "dependencies", "allOf", "oneOf", "anyOf", "list"];
 
 /// The model, and the diagnostics of these tests.
-fn lower(document: &Value, actions: &[&str]) -> (Contract, Vec<Diagnostic>) {
+fn lower(document: &Value, actions: &[String]) -> (Contract, Vec<Diagnostic>) {
     let overlay = format!(
         "overlay: 1.0.0\ninfo: {{ title: Remedy, version: '1' }}\nactions: [{}]",
         actions.join(", ")
@@ -45,8 +45,8 @@ fn lower(document: &Value, actions: &[&str]) -> (Contract, Vec<Diagnostic>) {
 
 /// The model after the overlays of the diagnostics, which must leave none.
 fn remedied(document: &Value, diagnostics: &[Diagnostic]) -> Contract {
-    let actions: Vec<&str> =
-        diagnostics.iter().flat_map(|one| &one.actions).map(String::as_str).collect();
+    let actions: Vec<_> =
+        diagnostics.iter().flat_map(|one| &one.actions).map(ToString::to_string).collect();
     let (contract, left) = lower(document, &actions);
     assert!(left.is_empty(), "{document}\n{actions:?}\n{left:?}");
     contract

@@ -5,7 +5,7 @@ use super::super::conjuncts::Property;
 use super::super::context::Lowering;
 use super::super::{overlay, status};
 use super::media::{Medium, is_text};
-use counterpart_diagnostic::{Diagnostic, LossKind, codes};
+use counterpart_diagnostic::{Action, Diagnostic, LossKind, Target, codes};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::{Content, FileLength};
 use std::collections::HashSet;
@@ -106,8 +106,8 @@ pub(super) fn report_encoding<'a>(
     {
         // A document with this habit has it in every upload.
         let written = overlay::quoted(encoding.as_str().unwrap_or_default());
-        let all = format!("$..properties[?@.contentEncoding == {written}]");
-        vec![overlay::update_at(&all, "{ format: binary }")]
+        let all = Target::new(&format!("..properties[?@.contentEncoding == {written}]"));
+        vec![all.update("{ format: binary }")]
     } else {
         as_file(lowering, schema)
     };
@@ -140,7 +140,7 @@ fn has_only_strings<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> bool {
 }
 
 /// The actions that make a schema that of a file.
-fn as_file(lowering: &Lowering<'_>, schema: Node<'_>) -> Vec<String> {
+fn as_file(lowering: &Lowering<'_>, schema: Node<'_>) -> Vec<Action> {
     let workspace = lowering.resolver.workspace();
     // OpenAPI 3.0 ignores keywords next to `$ref`, and other schemas may share the target.
     let reference = schema.get("$ref").filter(|_| lowering.resolver.version() == Version::V3_0);

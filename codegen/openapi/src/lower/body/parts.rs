@@ -3,6 +3,7 @@
 use super::super::context::Lowering;
 use super::super::overlay;
 use super::super::schema::literal;
+use counterpart_diagnostic::Action;
 use counterpart_document::load::{Node, Version};
 use counterpart_document::resolve::Position;
 use counterpart_model::Literal;
@@ -12,7 +13,7 @@ use std::collections::{BTreeMap, HashSet, VecDeque};
 const OMITTED: &[&str] = &["description", "title", "example", "examples", "default"];
 
 /// The actions that list each part besides the `held` ones in the body's own `properties`.
-pub(super) fn listing<'a>(lowering: &Lowering<'a>, body: Node<'a>, held: &[&str]) -> Vec<String> {
+pub(super) fn listing<'a>(lowering: &Lowering<'a>, body: Node<'a>, held: &[&str]) -> Vec<Action> {
     let mut parts: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for schema in applicable_schemas(lowering, body) {
         let dependent =

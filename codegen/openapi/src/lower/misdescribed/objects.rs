@@ -25,7 +25,7 @@ pub(in crate::lower) fn check(
 
             let name = format!("{}.{}", definition.name.rust, member.name.wire);
             let message = format!("`{name}` can only be sent as an object or `null`");
-            let action = overlay::target(workspace, keyword).map(|path| overlay::remove_at(&path));
+            let action = overlay::target(workspace, keyword).map(|path| path.remove());
             let warning = Diagnostic::warning(codes::lint::NULLABLE_OBJECT, message)
                 .at(keyword.place(), "some frameworks write this for any nullable type")
                 .help_with_actions("remove the `type` to send any JSON", action.as_slice());

@@ -6,7 +6,7 @@ use super::super::conjuncts::Property;
 use super::super::context::Lowering;
 use super::super::overlay;
 use super::{Subject, WrittenMedia};
-use counterpart_diagnostic::{Diagnostic, LossKind, codes};
+use counterpart_diagnostic::{Action, Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::Content;
 
@@ -60,7 +60,7 @@ fn unwrap_events<'a>(
     schema: Node<'a>,
     event: Node<'a>,
     wrappers: &[Vec<Property<'a>>],
-) -> Option<Vec<String>> {
+) -> Option<Vec<Action>> {
     if let [only] = wrappers {
         let data = only.iter().find(|property| property.name == "data")?.schema;
         let data = lowering.keyword(data, "contentSchema").unwrap_or(data);
@@ -74,17 +74,17 @@ fn unwrap_events<'a>(
     }
     let workspace = lowering.resolver.workspace();
     let medium = overlay::target(workspace, schema.parent()?)?;
-    let mut actions = vec![overlay::update_at(&medium, "{ itemSchema: {} }")];
-    let copy = format!("{medium}.itemSchema");
+    let mut actions = vec![medium.update("{ itemSchema: {} }")];
+    let copy = medium.join(".itemSchema");
     actions.push(match overlay::target(workspace, event) {
-        Some(source) => overlay::copy_to(&copy, &source),
-        None => overlay::update_at(&copy, &overlay::schema_text(workspace, event)),
+        Some(source) => copy.copy_from(&source),
+        None => copy.update(&overlay::schema_text(workspace, event)),
     });
-    actions.push(overlay::remove_at(&format!("{medium}.schema")));
+    actions.push(medium.join(".schema").remove());
     Some(actions)
 }
 
-fn replace_schema(lowering: &Lowering<'_>, schema: Node<'_>, new: Node<'_>) -> Vec<String> {
+fn replace_schema(lowering: &Lowering<'_>, schema: Node<'_>, new: Node<'_>) -> Vec<Action> {
     let workspace = lowering.resolver.workspace();
     let new = overlay::schema_text(workspace, new);
     overlay::replace(workspace, schema, &format!("{{ schema: {new} }}"))

@@ -4,7 +4,7 @@ use super::super::conjuncts::Property;
 use super::super::context::Lowering;
 use super::super::overlay;
 use super::{Subject, WrittenMedia};
-use counterpart_diagnostic::{Diagnostic, LossKind, codes};
+use counterpart_diagnostic::{Action, Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Content, Part};
 
@@ -37,7 +37,7 @@ fn file_outside_multipart<'a>(
     lowering: &mut Lowering<'a>,
     subject: Subject<'_, 'a>,
     media: &[WrittenMedia<'_, 'a>],
-) -> Option<(Diagnostic, Vec<String>)> {
+) -> Option<(Diagnostic, Vec<Action>)> {
     let first = media.first()?;
     let file = lowering.properties(first.node.get("schema")?).into_iter().find(|property| {
         let is_read_only = lowering.keyword(property.schema, "readOnly").and_then(Node::as_bool);
@@ -57,21 +57,21 @@ fn as_multipart(
     lowering: &Lowering<'_>,
     subject: Subject<'_, '_>,
     media: &[WrittenMedia<'_, '_>],
-) -> Option<Vec<String>> {
+) -> Option<Vec<Action>> {
     let workspace = lowering.resolver.workspace();
     if lowering.is_swagger() {
         // An update appends to a list, and the operation may or may not have its own.
         let operation = overlay::target(workspace, subject.node)?;
         return Some(vec![
-            overlay::update_at(&operation, "{ consumes: [] }"),
-            overlay::remove_at(&format!("{operation}.consumes")),
-            overlay::update_at(&operation, &format!("{{ consumes: [{MULTIPART}] }}")),
+            operation.update("{ consumes: [] }"),
+            operation.join(".consumes").remove(),
+            operation.update(&format!("{{ consumes: [{MULTIPART}] }}")),
         ]);
     }
 
     let mut actions = overlay::copy_as(workspace, media.first()?.node, MULTIPART)?;
     for one in media {
-        actions.push(overlay::remove_at(&overlay::target(workspace, one.node)?));
+        actions.push(overlay::target(workspace, one.node)?.remove());
     }
     Some(actions)
 }
@@ -83,7 +83,7 @@ fn part_in_place_of_file<'a>(
     subject: Subject<'_, 'a>,
     medium: Node<'a>,
     parts: &[Part],
-) -> Option<(Diagnostic, Vec<String>)> {
+) -> Option<(Diagnostic, Vec<Action>)> {
     if parts.iter().any(|part| part.content == Content::Bytes) {
         return None;
     }
@@ -130,15 +130,16 @@ fn as_file(
     subject: Subject<'_, '_>,
     medium: Node<'_>,
     part: Property<'_>,
-) -> Option<Vec<String>> {
+) -> Option<Vec<Action>> {
     let workspace = lowering.resolver.workspace();
     // The `properties` that the conversion makes of `formData` have no position of their own.
     let is_parameter = medium.at("/schema/properties").map(Node::span) == Some(medium.span());
     if lowering.is_swagger() && is_parameter {
         let operation = overlay::target(workspace, subject.node)?;
         let name = overlay::quoted(part.name);
-        let parameter = format!("{operation}.parameters[?@.name == {name} && @.in == 'formData']");
-        return Some(vec![overlay::update_at(&parameter, "{ type: file }")]);
+        let parameter =
+            operation.join(&format!(".parameters[?@.name == {name} && @.in == 'formData']"));
+        return Some(vec![parameter.update("{ type: file }")]);
     }
 
     let key = overlay::yaml_string(part.schema.key()?);

@@ -6,7 +6,7 @@
 use super::super::context::Lowering;
 use super::super::{overlay, path, security, skipped, status};
 use super::Site;
-use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, codes};
+use counterpart_diagnostic::{Action, Diagnostic, ErrorFor, LossKind, Target, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Alternative, ApiKeyPlace, Method, Response, SchemeKind, Security, Status};
 
@@ -63,7 +63,7 @@ pub(super) fn check_operation_id(lowering: &mut Lowering<'_>, site: &Site<'_>) {
     }
 
     let operation = overlay::target(lowering.resolver.workspace(), site.operation);
-    let removal = operation.map(|path| overlay::remove_at(&format!("{path}.operationId")));
+    let removal = operation.map(|path| path.join(".operationId").remove());
     let advice = "remove it to name the method after its path, then update the code that uses it \
                   or rerun `init` in an empty directory";
     let warning = Diagnostic::warning(codes::lint::HASHED_OPERATION_ID, "`operationId` is a hash")
@@ -156,7 +156,7 @@ pub(in super::super) fn operation_name(site: &Site<'_>) -> String {
 }
 
 /// Returns the actions that protect an operation with a new scheme for the `Authorization` header.
-fn require_authorization(lowering: &Lowering<'_>, site: &Site<'_>) -> Vec<String> {
+fn require_authorization(lowering: &Lowering<'_>, site: &Site<'_>) -> Vec<Action> {
     const NAME: &str = "authorizationHeader";
 
     let update = format!("{{ security: [{{ {NAME}: [] }}] }}");
@@ -199,11 +199,10 @@ fn report_no_content(lowering: &mut Lowering<'_>, site: &Site<'_>, response: &Re
     // replaced. That isn't offered if it would lose the response's headers.
     let is_shared = written.value.get("$ref").is_some();
     let actions = match overlay::target(lowering.resolver.workspace(), site.operation) {
-        Some(path) if !is_shared => vec![overlay::update_at(&path, &update)],
-        Some(path) if response.headers.is_empty() => vec![
-            overlay::remove_at(&format!("{path}.responses[{key}]['$ref']")),
-            overlay::update_at(&path, &update),
-        ],
+        Some(path) if !is_shared => vec![path.update(&update)],
+        Some(path) if response.headers.is_empty() => {
+            vec![path.join(&format!(".responses[{key}]['$ref']")).remove(), path.update(&update)]
+        }
         _ => Vec::new(),
     };
 
@@ -216,7 +215,7 @@ fn report_no_content(lowering: &mut Lowering<'_>, site: &Site<'_>, response: &Re
 }
 
 /// Returns the actions that move a path item to its repaired key, and declare its parameters.
-fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<String>> {
+fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Action>> {
     let paths = lowering.root.get("paths")?;
     let repaired = overlay::repaired_path(paths.get(site.path)?)?;
     let template = path::parse(&repaired).ok()?.template;
@@ -240,11 +239,7 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Str
 
     let key = overlay::yaml_string(&repaired);
     let item = format!("{{ {key}: {{ parameters: [{}] }} }}", added.join(", "));
-    let [old, new] =
-        [site.path, &repaired].map(|path| format!("$.paths[{}]", overlay::quoted(path)));
-    Some(vec![
-        overlay::update_at("$.paths", &item),
-        overlay::copy_to(&new, &old),
-        overlay::remove_at(&old),
-    ])
+    let paths = Target::new(".paths");
+    let [old, new] = [site.path, &repaired].map(|path| paths.join(&overlay::member_step(path)));
+    Some(vec![paths.update(&item), new.copy_from(&old), old.remove()])
 }

@@ -4,7 +4,7 @@
 use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family};
 use super::super::overlay;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Action, Diagnostic, codes};
 use counterpart_document::load::{Node, Workspace};
 
 pub(super) fn report(lowering: &mut Lowering<'_>, parameter: Node<'_>, place: &str) -> Reported {
@@ -23,7 +23,7 @@ pub(super) fn report(lowering: &mut Lowering<'_>, parameter: Node<'_>, place: &s
 }
 
 /// Returns the actions that move all of an operation's `formData` parameters into its form.
-fn move_fields(workspace: &Workspace, parameter: Node<'_>) -> Option<Vec<String>> {
+fn move_fields(workspace: &Workspace, parameter: Node<'_>) -> Option<Vec<Action>> {
     let list = parameter.parent()?;
     let operation = list.parent().filter(|holder| holder.get("responses").is_some())?;
     let path = overlay::target(workspace, operation)?;
@@ -54,7 +54,7 @@ fn move_fields(workspace: &Workspace, parameter: Node<'_>) -> Option<Vec<String>
         properties.join(", ")
     );
 
-    let mut actions = vec![overlay::remove_at(&format!("{path}.parameters[?@.in == 'formData']"))];
+    let mut actions = vec![path.join(".parameters[?@.in == 'formData']").remove()];
     if let Some(body) = operation.get("requestBody") {
         let is_form = |name| {
             essence(name)
@@ -72,7 +72,7 @@ fn move_fields(workspace: &Workspace, parameter: Node<'_>) -> Option<Vec<String>
     } else {
         let content = format!("{{ {media_type}: {{ schema: {fields} }} }}");
         let body = format!("{{ required: {}, content: {content} }}", !required.is_empty());
-        actions.push(overlay::update_at(&path, &format!("{{ requestBody: {body} }}")));
+        actions.push(path.update(&format!("{{ requestBody: {body} }}")));
     }
     Some(actions)
 }

@@ -32,7 +32,7 @@ use super::overlay;
 use super::path;
 use super::schema::Hint;
 use super::wire_name;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Action, Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
     Content, Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text,
@@ -354,17 +354,17 @@ fn unserializable(written: &Written<'_>, why: &str) -> Diagnostic {
 const AS_STRING: &str = "declare it as a string and serialize the value yourself";
 
 /// The actions that give a parameter a string in place of its `schema` or `content`.
-fn as_string(lowering: &Lowering<'_>, written: &Written<'_>, keyword: &str) -> Vec<String> {
+fn as_string(lowering: &Lowering<'_>, written: &Written<'_>, keyword: &str) -> Vec<Action> {
     let workspace = lowering.resolver.workspace();
     let Some(path) = overlay::target(workspace, written.node) else { return Vec::new() };
-    let removal = overlay::remove_at(&format!("{path}.{keyword}"));
+    let removal = path.join(&overlay::member_step(keyword)).remove();
     if !lowering.is_swagger() {
-        return vec![removal, overlay::update_at(&path, "{ schema: { type: string } }")];
+        return vec![removal, path.update("{ schema: { type: string } }")];
     }
 
     // A `schema` that the conversion has made of `type` has only that word as its text.
     let is_written = written.node.get(keyword).is_some_and(|old| old.written().contains(':'));
-    let update = overlay::update_at(&path, "{ type: string }");
+    let update = path.update("{ type: string }");
     is_written.then_some(removal).into_iter().chain([update]).collect()
 }
 

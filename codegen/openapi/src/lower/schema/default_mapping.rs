@@ -6,7 +6,7 @@
 
 use super::SchemaReader;
 use crate::lower::overlay;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes::lower as codes};
+use counterpart_diagnostic::{Action, Diagnostic, Diagnostics, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 
@@ -26,7 +26,7 @@ impl<'a> SchemaReader<'a> {
 }
 
 /// Returns `None` unless the union lists the default variant, and an overlay reaches all variants.
-fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> Option<Vec<String>> {
+fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> Option<Vec<Action>> {
     let workspace = resolver.workspace();
     let follow = |node| resolver.follow_silently(node, Position::Schema);
     let mapped = |name| {
@@ -42,14 +42,14 @@ fn actions<'a>(resolver: &Resolver<'a>, union: Node<'a>, keyword: Node<'a>) -> O
         format!("properties: {{ {key}: {{ {ty}{rule} }} }}")
     };
     let update = |variant: Node<'a>, content: &str| {
-        Some(overlay::update_at(&overlay::target(workspace, variant)?, &format!("{{ {content} }}")))
+        Some(overlay::target(workspace, variant)?.update(&format!("{{ {content} }}")))
     };
 
     let default = mapped(keyword)?;
     let variants = union.get("oneOf").or_else(|| union.get("anyOf"))?.items();
     let variants: Vec<Node<'a>> =
         variants.map(|one| Some(follow(one)?.node)).collect::<Option<_>>()?;
-    let mut actions = vec![overlay::remove_at(&overlay::target(workspace, discriminator)?)];
+    let mut actions = vec![overlay::target(workspace, discriminator)?.remove()];
     let mut excluded = Vec::new();
     for variant in variants.iter().copied().filter(|variant| *variant != default) {
         let mapping = discriminator.members_of("mapping");

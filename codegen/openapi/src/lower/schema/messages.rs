@@ -5,11 +5,10 @@ use super::reading::keywords::Keyword;
 use super::reading::type_set::TypeSet;
 use super::reading::values::quoted;
 use super::{SchemaReader, slips};
-use crate::lower::overlay;
 use crate::lower::pattern::Failure;
 use counterpart_diagnostic::codes::lint;
 use counterpart_diagnostic::{
-    Diagnostic, ErrorFor, LossKind, codes::lower as codes, is_spelling_of,
+    Diagnostic, ErrorFor, LossKind, Target, codes::lower as codes, is_spelling_of,
 };
 use counterpart_document::load::{Node, Version};
 use counterpart_model::Literal;
@@ -289,8 +288,8 @@ impl<'a> SchemaReader<'a> {
 
         // A document with this habit has it in every number.
         let others = "!@.type && !@['$ref'] && !@.allOf && !@.anyOf && !@.oneOf";
-        let all = format!("$..[?@.format == '{format}' && {others}]");
-        let action = overlay::update_at(&all, &format!("{{ type: {ty} }}"));
+        let all = Target::new(&format!("..[?@.format == '{format}' && {others}]"));
+        let action = all.update(&format!("{{ type: {ty} }}"));
         let action = (node.source() == self.root.source()).then_some(action);
         let message = format!("`format: {format}` has no `type`, so the number becomes `Json`");
         let warning = Diagnostic::warning(lint::UNTYPED_NUMBER, message)

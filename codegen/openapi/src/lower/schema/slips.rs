@@ -5,7 +5,7 @@ use super::messages::limit_of;
 use super::reading::keywords::Keyword;
 use super::reading::type_set::TypeSet;
 use crate::lower::overlay;
-use counterpart_diagnostic::{is_spelling_of, nearest_name};
+use counterpart_diagnostic::{Action, is_spelling_of, nearest_name};
 use counterpart_document::load::{Node, Workspace};
 use counterpart_document::resolve::Resolver;
 
@@ -69,7 +69,7 @@ fn object_of(schema: Node<'_>) -> Option<Node<'_>> {
 }
 
 /// Returns the actions that give a keyword a value of the right type.
-pub(super) fn retyped(workspace: &Workspace, keyword: Keyword, value: Node<'_>) -> Vec<String> {
+pub(super) fn retyped(workspace: &Workspace, keyword: Keyword, value: Node<'_>) -> Vec<Action> {
     let name = keyword.name();
     let Some(schema) = value.parent().filter(|_| value.key() == Some(name)) else {
         return Vec::new();
@@ -100,7 +100,7 @@ fn listed_as_required(
     workspace: &Workspace,
     property: Node<'_>,
     flag: Node<'_>,
-) -> Option<Vec<String>> {
+) -> Option<Vec<Action>> {
     let object = object_of(property).filter(|_| flag.as_bool() == Some(true))?;
     // An update can't replace the object's own `required: true` with a list.
     if object.get("required").is_some_and(|list| !list.is_array()) {
@@ -108,13 +108,13 @@ fn listed_as_required(
     }
     let update = format!("{{ required: [{}] }}", overlay::yaml_string(property.key()?));
     Some(vec![
-        overlay::remove_at(&overlay::target(workspace, flag)?),
-        overlay::update_at(&overlay::target(workspace, object)?, &update),
+        overlay::target(workspace, flag)?.remove(),
+        overlay::target(workspace, object)?.update(&update),
     ])
 }
 
 /// Returns the actions that replace an unknown keyword with the one that it misspells.
-pub(super) fn respelled(resolver: &Resolver<'_>, meant: Keyword, value: Node<'_>) -> Vec<String> {
+pub(super) fn respelled(resolver: &Resolver<'_>, meant: Keyword, value: Node<'_>) -> Vec<Action> {
     let workspace = resolver.workspace();
     let text = overlay::schema_text(workspace, value);
     let (name, text) = match meant {
@@ -146,7 +146,7 @@ pub(super) fn is_lost_type(name: Node<'_>) -> bool {
 }
 
 /// Returns the actions that replace an invalid `type` with its equivalent.
-pub(super) fn valid_type(workspace: &Workspace, value: Node<'_>) -> Vec<String> {
+pub(super) fn valid_type(workspace: &Workspace, value: Node<'_>) -> Vec<Action> {
     let names: Vec<_> = value.items().chain([value]).filter_map(Node::as_str).collect();
     let (name, nullable) = match names[..] {
         _ if value.key() != Some("type") => return Vec::new(),

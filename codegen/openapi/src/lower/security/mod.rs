@@ -9,7 +9,8 @@ use super::operation::{Site, operation_name};
 use super::schema::literal;
 use super::{Purpose, overlay, wire_name};
 use counterpart_diagnostic::{
-    Diagnostic, ErrorFor, LossKind, Severity, Span, codes, is_spelling_of, nearest_name,
+    Action, Diagnostic, ErrorFor, LossKind, Severity, Span, Target, codes, is_spelling_of,
+    nearest_name,
 };
 use counterpart_document::load::Node;
 use counterpart_model::{
@@ -335,7 +336,7 @@ fn report_undefined(lowering: &mut Lowering<'_>, site: &Site<'_>, entry: Node<'_
 
 /// Returns the overlay actions that replace a requirement's URI, which OpenAPI 3.2 allows, with the
 /// scheme's name. Returns `None` unless the URI leads to a scheme of the root document.
-fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> {
+fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<Action>> {
     let (document, name) = entry.key()?.split_once("#/components/securitySchemes/")?;
     let own = lowering.root.get_str("$self");
     let is_defined = lowering.schemes.all.iter().any(|scheme| scheme.name.wire == name);
@@ -344,7 +345,7 @@ fn replace_uri(lowering: &Lowering<'_>, entry: Node<'_>) -> Option<Vec<String>> 
 }
 
 /// Returns the overlay actions that make a requirement's entry name another scheme.
-fn renamed(lowering: &Lowering<'_>, entry: Node<'_>, name: &str) -> Vec<String> {
+fn renamed(lowering: &Lowering<'_>, entry: Node<'_>, name: &str) -> Vec<Action> {
     let update = format!("{{ {}: {} }}", overlay::yaml_string(name), literal(entry).to_json());
     overlay::replace(lowering.resolver.workspace(), entry, &update)
 }
@@ -355,12 +356,12 @@ const BEARER: &str = "{ type: http, scheme: bearer }";
 pub(super) const AUTHORIZATION_KEY: &str = "{ type: apiKey, in: header, name: Authorization }";
 
 /// Returns the overlay action that defines a scheme.
-pub(super) fn define_scheme(lowering: &Lowering<'_>, name: &str, scheme: &str) -> String {
+pub(super) fn define_scheme(lowering: &Lowering<'_>, name: &str, scheme: &str) -> Action {
     let key = overlay::yaml_string(name);
     let definition = if lowering.is_swagger() {
         format!("{{ securityDefinitions: {{ {key}: {scheme} }} }}")
     } else {
         format!("{{ components: {{ securitySchemes: {{ {key}: {scheme} }} }} }}")
     };
-    overlay::update_at("$", &definition)
+    Target::new("").update(&definition)
 }

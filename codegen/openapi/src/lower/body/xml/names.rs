@@ -39,8 +39,7 @@ impl<'a> Walk<'_, 'a> {
             (Some("attribute"), _) => replace("attribute"),
             (Some("element"), true) => replace("wrapped"),
             (Some("element"), false) | (Some("none"), true) => {
-                let removal =
-                    overlay::target(workspace, node_type).map(|at| overlay::remove_at(&at));
+                let removal = overlay::target(workspace, node_type).map(|at| at.remove());
                 ("remove it, since that's the default".to_owned(), Vec::from_iter(removal))
             }
             _ => ("remove the body's `schema` to handle the XML as bytes".to_owned(), Vec::new()),

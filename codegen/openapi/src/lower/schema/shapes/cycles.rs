@@ -14,7 +14,7 @@ use super::shape::DEEPEST;
 use crate::lower::schema::reading::facts::{All, Facts};
 use crate::lower::schema::{Hint, Schemas};
 use crate::lower::{Options, overlay};
-use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
+use counterpart_diagnostic::{Action, Diagnostic, LossKind, Target, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Shape, Type, TypeId};
 use std::collections::{HashMap, HashSet};
@@ -158,7 +158,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Returns the overlay actions that replace an inline schema with a reference to a copy of it.
-    fn move_to_component(&self, all: &All<'a>, name: &str) -> Option<Vec<String>> {
+    fn move_to_component(&self, all: &All<'a>, name: &str) -> Option<Vec<Action>> {
         let mut restricting = all.iter().filter(|node| !self.reader.is_unrestricted(**node));
         let (Some(&schema), None) = (restricting.next(), restricting.next()) else { return None };
         // Moving an enclosing schema would invalidate this one's target.
@@ -171,12 +171,12 @@ impl<'a> Schemas<'a> {
         let workspace = self.reader.resolver.workspace();
         let path = overlay::target(workspace, schema)?;
         let section = if workspace.is_converted() { "definitions" } else { "components/schemas" };
-        let list = format!("$.{}", section.replace('/', "."));
+        let list = Target::new(&format!(".{}", section.replace('/', ".")));
         Some(vec![
-            overlay::update_at(&list, &format!("{{ {name}: {{}} }}")),
-            overlay::copy_to(&format!("{list}.{name}"), &path),
-            overlay::remove_at(&format!("{path}.*")),
-            overlay::update_at(&path, &format!("{{ $ref: '#/{section}/{name}' }}")),
+            list.update(&format!("{{ {name}: {{}} }}")),
+            list.join(&format!(".{name}")).copy_from(&path),
+            path.join(".*").remove(),
+            path.update(&format!("{{ $ref: '#/{section}/{name}' }}")),
         ])
     }
 }

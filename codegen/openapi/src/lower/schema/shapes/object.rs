@@ -272,7 +272,7 @@ impl<'a> SchemaReader<'a> {
         let workspace = self.resolver.workspace();
         let undeclared = self.members(facts).into_iter().filter(is_undeclared);
         let paths = undeclared.filter_map(|property| overlay::target(workspace, property.node));
-        let actions: Vec<_> = paths.map(|path| overlay::remove_at(&path)).collect();
+        let actions: Vec<_> = paths.map(|path| path.remove()).collect();
 
         let owner = workspace.name_of(found.node);
         let message =

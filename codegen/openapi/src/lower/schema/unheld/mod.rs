@@ -29,7 +29,7 @@ use super::reading::facts::{All, Facts};
 use super::reading::keywords::Keyword;
 use super::shapes::shape::Form;
 use super::{SchemaReader, Schemas, origin};
-use counterpart_diagnostic::{Diagnostic, ErrorFor, LossKind, Span};
+use counterpart_diagnostic::{Action, Diagnostic, ErrorFor, LossKind, Span};
 use counterpart_document::load::Node;
 use counterpart_model::{Additional, Direction, Object, Origin, Shape, Type, Types};
 use fields::NewFields;
@@ -57,7 +57,7 @@ struct Checked<'a> {
     /// Properties that are held outside of the shape.
     held: Vec<String>,
     /// For a multipart body, the actions of an overlay that list its other parts.
-    listing: Option<Vec<String>>,
+    listing: Option<Vec<Action>>,
 }
 
 struct WriteOnly<'a> {
@@ -118,7 +118,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Records the schema of a multipart body, which has a field for each of these parts.
-    pub(crate) fn note_parts(&mut self, schema: Node<'a>, parts: &[&str], listing: Vec<String>) {
+    pub(crate) fn note_parts(&mut self, schema: Node<'a>, parts: &[&str], listing: Vec<Action>) {
         let facts = self.reader.silently(|reader| reader.facts(schema));
         let object = Object {
             members: Vec::new(),

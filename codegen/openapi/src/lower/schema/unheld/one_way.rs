@@ -5,7 +5,7 @@ use super::{branches, item_schemas, value_schemas, variants};
 use crate::lower::overlay;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
-use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
+use counterpart_diagnostic::{Action, Diagnostic, Span, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Additional, Member, OneWay, Origin, Presence, Shape, TypeId, Types};
 use std::collections::{HashMap, HashSet};
@@ -164,7 +164,7 @@ fn warning(name: &str, property: Span, keyword: &str, place: Span) -> Diagnostic
     Diagnostic::warning(codes::UNHELD_DIRECTION, message).at(place, "ignored").at(property, result)
 }
 
-fn actions(reader: &SchemaReader<'_>, member: &Member, keyword: &str) -> Vec<String> {
+fn actions(reader: &SchemaReader<'_>, member: &Member, keyword: &str) -> Vec<Action> {
     let workspace = reader.resolver.workspace();
     let target = overlay::node_at(workspace, &member.origin);
     let update = format!("{{ {keyword}: true }}");

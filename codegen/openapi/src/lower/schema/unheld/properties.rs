@@ -9,7 +9,7 @@ use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
 use crate::lower::schema::reading::keywords::Keyword;
 use crate::lower::schema::shapes::members::FoundProperty;
-use counterpart_diagnostic::{Diagnostic, LossKind, Span, codes::lower as codes};
+use counterpart_diagnostic::{Action, Diagnostic, LossKind, Span, codes::lower as codes};
 use counterpart_document::load::{Identity, Node, Workspace};
 use counterpart_model::{Additional, Object, Origin, Shape, Type, Types};
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -275,7 +275,7 @@ fn dependent_names<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
 }
 
 /// The loss of one struct. `listing` has the actions if it is a multipart body.
-fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<String>>) -> Lost {
+fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<Action>>) -> Lost {
     let shown = |name: Option<&str>| match name {
         Some(name) => format!("`{name}`"),
         None => "additional properties".to_owned(),

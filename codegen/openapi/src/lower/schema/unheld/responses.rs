@@ -6,7 +6,7 @@ use super::{Lost, WriteOnly};
 use crate::lower::overlay;
 use crate::lower::schema::{Schemas, literal};
 use counterpart_diagnostic::{
-    Diagnostic, Diagnostics, LossKind, Sources, Span, codes::lower as codes,
+    Action, Diagnostic, Diagnostics, LossKind, Sources, Span, Target, codes::lower as codes,
 };
 use counterpart_document::load::{Format, Node, Workspace, parse};
 use counterpart_document::resolve::{Position, Resolver};
@@ -42,7 +42,7 @@ fn odata_type(workspace: &Workspace, received: &Structs<'_>) -> Option<Lost> {
     nodes.sort_by_key(|node| node.place());
     let is_in_root = nodes.iter().all(|node| node.source() == workspace.root().source());
     let action =
-        is_in_root.then(|| overlay::remove_at(&format!("$..required[?@ == '{ODATA_TYPE}']")));
+        is_in_root.then(|| Target::new(&format!("..required[?@ == '{ODATA_TYPE}']")).remove());
 
     let message = format!("`{ODATA_TYPE}` is required, but OData services usually omit it");
     let diagnostic = Diagnostic::warning(codes::ODATA_TYPE, message)
@@ -97,14 +97,15 @@ fn write_only(schemas: &Schemas<'_>, received: &Structs<'_>) -> Vec<Lost> {
 }
 
 /// The actions that take `writeOnly` from these properties, with one for all of an object.
-fn readable(workspace: &Workspace, dropped: &[&WriteOnly<'_>]) -> Option<Vec<String>> {
-    let mut selectors: BTreeMap<String, Vec<String>> = BTreeMap::new();
+fn readable(workspace: &Workspace, dropped: &[&WriteOnly<'_>]) -> Option<Vec<Action>> {
+    let mut selectors: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for WriteOnly { property, is_own } in dropped {
         let parent = overlay::target(workspace, property.parent()?).filter(|_| *is_own)?;
         selectors.entry(parent).or_default().push(overlay::quoted(property.key()?));
     }
-    let paths = selectors.iter().map(|(parent, names)| format!("{parent}[{}]", names.join(", ")));
-    Some(paths.map(|path| overlay::update_at(&path, "{ writeOnly: false }")).collect())
+    let paths =
+        selectors.iter().map(|(parent, names)| parent.join(&format!("[{}]", names.join(", "))));
+    Some(paths.map(|path| path.update("{ writeOnly: false }")).collect())
 }
 
 /// The positions of the `writeOnly` properties that examples of responses have. The example of a

@@ -7,7 +7,7 @@
 use super::super::{SchemaReader, Schemas};
 use crate::files::{FamilyMember, reference_to};
 use crate::lower::overlay;
-use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
+use counterpart_diagnostic::{Action, Diagnostic, LossKind, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::Direction;
 use std::collections::{BTreeSet, HashSet};
@@ -100,13 +100,13 @@ impl<'a> SchemaReader<'a> {
         place: Node<'a>,
         property: &str,
         values: &[(String, Node<'a>)],
-    ) -> Option<Vec<String>> {
+    ) -> Option<Vec<Action>> {
         let workspace = self.resolver.workspace();
         if workspace.is_converted() {
             let action = |(value, schema): &(String, Node<'a>)| {
                 let update =
                     format!("{{ x-discriminator-value: {} }}", overlay::yaml_string(value));
-                Some(overlay::update_at(&overlay::target(workspace, *schema)?, &update))
+                Some(overlay::target(workspace, *schema)?.update(&update))
             };
             return values.iter().map(action).collect();
         }

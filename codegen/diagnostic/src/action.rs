@@ -1,0 +1,80 @@
+//! The actions of an OpenAPI overlay, which diagnostics offer as repairs.
+
+use serde_json::Value;
+use std::fmt;
+
+/// An overlay action. It's displayed as one line of YAML without backticks.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Action {
+    pub target: Target,
+    pub change: Change<String>,
+}
+
+/// What an action does to its target. `V` is the type of an update's value, such as YAML text.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum Change<V> {
+    Update(V),
+    Remove,
+    /// Merges in the value at a JSONPath. This needs Overlay 1.1.
+    Copy(String),
+}
+
+/// A JSONPath. Its API paths are kept apart, so that actions that only differ in those can merge.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Target {
+    /// The quoted keys of the path items that it starts at, such as `'/pets'`. If there are none, it
+    /// starts at the document's root.
+    pub paths: Vec<String>,
+    /// The steps from there, such as `.get.operationId`.
+    pub steps: String,
+}
+
+impl Target {
+    /// Creates a target that starts at the document's root.
+    pub fn new(steps: &str) -> Self {
+        Self { paths: Vec::new(), steps: steps.to_owned() }
+    }
+
+    /// Returns this target with more steps at its end.
+    #[must_use]
+    pub fn join(&self, steps: &str) -> Self {
+        Self { paths: self.paths.clone(), steps: self.steps.clone() + steps }
+    }
+
+    /// Returns the action that merges a YAML value into all that this selects.
+    pub fn update(&self, value: &str) -> Action {
+        Action { target: self.clone(), change: Change::Update(value.to_owned()) }
+    }
+
+    /// Returns the action that removes all that this selects.
+    pub fn remove(&self) -> Action {
+        Action { target: self.clone(), change: Change::Remove }
+    }
+
+    /// Returns the action that merges the value at `source` into all that this selects.
+    pub fn copy_from(&self, source: &Self) -> Action {
+        Action { target: self.clone(), change: Change::Copy(source.to_string()) }
+    }
+}
+
+impl fmt::Display for Target {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.paths.is_empty() {
+            return write!(f, "${}", self.steps);
+        }
+        write!(f, "$.paths[{}]{}", self.paths.join(","), self.steps)
+    }
+}
+
+impl fmt::Display for Action {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let change = match &self.change {
+            Change::Update(value) => format!("update: {value}"),
+            Change::Remove => "remove: true".to_owned(),
+            Change::Copy(source) => format!("copy: {}", Value::from(source.as_str())),
+        };
+        let line = format!("{{ target: {}, {change} }}", Value::from(self.target.to_string()));
+        // A backtick would end the action in the help. Only strings in double quotes can have one.
+        f.write_str(&line.replace('`', r"\u0060"))
+    }
+}

@@ -1,8 +1,9 @@
 //! The path below which a new service has its operations.
 
+use counterpart_document::load::ESCAPED_IN_FRAGMENT;
 use counterpart_model::{Contract, Server};
 use itertools::Itertools;
-use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+use percent_encoding::{AsciiSet, utf8_percent_encode};
 
 /// The path of the first URL in `servers`, such as `/api/v1`; `None` for the root.
 ///
@@ -16,24 +17,9 @@ fn path_of(server: &Server) -> Option<String> {
 }
 
 fn encoded(segment: &str) -> String {
-    /// What a path must not have, and `*`, which axum would take for a wildcard.
-    const ENCODED: &AsciiSet = &CONTROLS
-        .add(b' ')
-        .add(b'"')
-        .add(b'#')
-        .add(b'*')
-        .add(b'/')
-        .add(b'<')
-        .add(b'>')
-        .add(b'?')
-        .add(b'[')
-        .add(b'\\')
-        .add(b']')
-        .add(b'^')
-        .add(b'`')
-        .add(b'{')
-        .add(b'|')
-        .add(b'}');
+    /// What a segment must not have, and `*`, which axum would take for a wildcard. A `%` stays,
+    /// since the server's URL may be encoded already.
+    const ENCODED: &AsciiSet = &ESCAPED_IN_FRAGMENT.remove(b'%').add(b'/').add(b'?').add(b'*');
 
     let encoded = utf8_percent_encode(segment, ENCODED).to_string();
     // axum refuses segments that begin with `:`.
@@ -45,6 +31,7 @@ fn encoded(segment: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use counterpart_document::load::ESCAPED_IN_FRAGMENT;
     use counterpart_model::{Docs, Server};
 
     use super::path_of;

@@ -46,7 +46,7 @@ pub use membership::Unvouched;
 pub use node::{Items, Kind, Member, Members, Node};
 pub(crate) use overlay::other_files::help as overlay_reference_help;
 #[doc(hidden)]
-pub use reference::{normalize, with_base};
+pub use reference::{ESCAPED_IN_FRAGMENT, normalize, with_base};
 pub use stream::yaml_documents;
 pub use version::Version;
 pub(crate) use workspace::Lookup;

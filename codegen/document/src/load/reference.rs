@@ -3,8 +3,26 @@
 use super::node::Node;
 use super::{Document, Format, parse};
 use counterpart_diagnostic::{Diagnostics, Sources};
+use percent_encoding::{AsciiSet, CONTROLS};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+
+/// The characters that a URI's fragment can't contain literally.
+pub const ESCAPED_IN_FRAGMENT: &AsciiSet = &CONTROLS
+    .add(b' ')
+    .add(b'"')
+    .add(b'#')
+    .add(b'%')
+    .add(b'<')
+    .add(b'>')
+    .add(b'[')
+    .add(b'\\')
+    .add(b']')
+    .add(b'^')
+    .add(b'`')
+    .add(b'{')
+    .add(b'|')
+    .add(b'}');
 
 /// The part before `#`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

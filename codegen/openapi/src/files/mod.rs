@@ -12,8 +12,8 @@ pub(crate) use family::{Family, FamilyMember};
 
 use std::path::Component;
 
-use counterpart_document::load::{Node, Workspace};
-use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+use counterpart_document::load::{ESCAPED_IN_FRAGMENT, Node, Workspace};
+use percent_encoding::utf8_percent_encode;
 
 /// Returns a value's key, or its file's stem if it's a whole file.
 pub(crate) fn own_name<'a>(workspace: &'a Workspace, node: Node<'a>) -> Option<&'a str> {
@@ -54,20 +54,5 @@ pub(crate) fn mapping_advice(discriminator: Node<'_>, entries: &[(&str, String)]
 
 /// Percent-encodes a JSON pointer as the fragment of a URI.
 pub(crate) fn fragment(pointer: &str) -> String {
-    const ENCODED: &AsciiSet = &CONTROLS
-        .add(b' ')
-        .add(b'"')
-        .add(b'#')
-        .add(b'%')
-        .add(b'<')
-        .add(b'>')
-        .add(b'[')
-        .add(b'\\')
-        .add(b']')
-        .add(b'^')
-        .add(b'`')
-        .add(b'{')
-        .add(b'|')
-        .add(b'}');
-    utf8_percent_encode(pointer, ENCODED).to_string()
+    utf8_percent_encode(pointer, ESCAPED_IN_FRAGMENT).to_string()
 }

@@ -12,13 +12,13 @@ use self::actor::Actor;
 use self::control_plane::ControlPlane;
 use self::steps::Tour;
 use clap::Parser;
+use counterpart_files::write_durably;
 use counterpart_hub::{AddressPolicy, RunningServer, Settings};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, Secret, mint};
 use counterpart_process::command::{CommandResult, exit_code};
 use counterpart_process::{Failure, Signal, Signals};
 use std::io::Write;
 use std::net::SocketAddr;
-use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::pin::pin;
 use std::process::ExitCode;
@@ -103,16 +103,8 @@ fn print_instructions(url: &str, token: &str, data: &Path) {
 /// Writes a file that only its owner can read, and returns its path.
 fn write_private(folder: &Path, name: &str, text: &str) -> Result<PathBuf, Failure> {
     let path = folder.join(name);
-    let write = || {
-        std::fs::create_dir_all(folder)?;
-        std::fs::File::options()
-            .write(true)
-            .create(true)
-            .truncate(true)
-            .mode(0o600)
-            .open(&path)?
-            .write_all(text.as_bytes())
-    };
-    write().map_err(|error| Failure::in_file(&path, &error))?;
+    std::fs::create_dir_all(folder)
+        .and_then(|()| write_durably(&path, 0o600, |file| file.write_all(text.as_bytes())))
+        .map_err(|error| Failure::in_file(&path, &error))?;
     Ok(path)
 }

@@ -4,6 +4,11 @@ use serde_json::Value;
 use std::fmt;
 
 /// An overlay action. It's displayed as one line of YAML without backticks.
+///
+/// ```
+/// let action = counterpart_diagnostic::Target::new(".info").remove();
+/// assert_eq!(action.to_string(), r#"{ target: "$.info", remove: true }"#);
+/// ```
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Action {
     pub target: Target,
@@ -22,15 +27,15 @@ pub enum Change<V> {
 /// A JSONPath. Its API paths are kept apart, so that actions that only differ in those can merge.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Target {
-    /// The quoted keys of the path items that it starts at, such as `'/pets'`. If there are none, it
-    /// starts at the document's root.
+    /// The quoted keys of the path items that it starts at, such as `'/pets'`. If there are none,
+    /// it starts at the document's root.
     pub paths: Vec<String>,
     /// The steps from there, such as `.get.operationId`.
     pub steps: String,
 }
 
 impl Target {
-    /// Creates a target that starts at the document's root.
+    /// Creates a target from the steps after `$`, the document's root.
     pub fn new(steps: &str) -> Self {
         Self { paths: Vec::new(), steps: steps.to_owned() }
     }
@@ -41,7 +46,8 @@ impl Target {
         Self { paths: self.paths.clone(), steps: self.steps.clone() + steps }
     }
 
-    /// Returns the action that merges a YAML value into all that this selects.
+    /// Returns the action that merges a value into all that this selects. The value must be one line
+    /// of YAML, with backticks only inside double quotes.
     pub fn update(&self, value: &str) -> Action {
         Action { target: self.clone(), change: Change::Update(value.to_owned()) }
     }

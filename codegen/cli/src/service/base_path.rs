@@ -31,7 +31,6 @@ fn encoded(segment: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use counterpart_document::load::ESCAPED_IN_FRAGMENT;
     use counterpart_model::{Docs, Server};
 
     use super::path_of;

@@ -108,7 +108,8 @@ pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<Target> {
     let [".paths", _, rest @ ..] = steps.as_slice() else {
         return Some(Target::new(&steps.concat()));
     };
-    let item = node.ancestors().find(|item| item.parent() == workspace.root().get("paths"))?;
+    let paths = workspace.root().get("paths");
+    let item = node.ancestors().find(|item| item.parent() == paths && item.key().is_some())?;
     Some(Target { paths: keys(item), steps: rest.concat() })
 }
 

@@ -239,7 +239,7 @@ fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<Act
 
     let key = overlay::yaml_string(&repaired);
     let item = format!("{{ {key}: {{ parameters: [{}] }} }}", added.join(", "));
-    let paths = Target::new(".paths");
-    let [old, new] = [site.path, &repaired].map(|path| paths.join(&overlay::member_step(path)));
-    Some(vec![paths.update(&item), new.copy_from(&old), old.remove()])
+    let [old, new] = [site.path, &repaired]
+        .map(|path| Target { paths: vec![overlay::quoted(path)], steps: String::new() });
+    Some(vec![Target::new(".paths").update(&item), new.copy_from(&old), old.remove()])
 }

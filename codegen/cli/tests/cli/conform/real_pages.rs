@@ -43,7 +43,14 @@ fn gitea() {
         ("issueListLabels", r#"issue_list_labels("ada", "notes").limit(size)"#, "name"),
     ];
     let values = ["--value=owner=ada", "--value=repo=notes"];
-    server.check(&Api { name: "gitea", document, lists: &lists, first_page: 1, values: &values });
+    server.check(&Api {
+        name: "gitea",
+        document,
+        lists: &lists,
+        first_page: 1,
+        values: &values,
+        rules: "",
+    });
 }
 
 #[test]
@@ -80,7 +87,10 @@ fn meilisearch() {
     ];
     let values = ["--value=indexUid=notes"];
     let name = "meilisearch";
-    server.check(&Api { name, document, lists: &lists, first_page: 1, values: &values });
+    // No rule is suggested for a search, since its map `facetStats` could hold the items.
+    let rules = "[[pages]]\nstyle = 'page-number'\nparameter = 'page'\nfirst = 1\n\
+                 items = '/hits'\noperation = ['search_with_url_query']\n";
+    server.check(&Api { name, document, lists: &lists, first_page: 1, values: &values, rules });
 }
 
 #[test]
@@ -97,7 +107,14 @@ fn chroma() {
     let call = r#"list_collections("default_tenant", "default_database").limit(size)"#;
     let lists = [("list_collections", call, "name")];
     let values = ["--value=tenant=default_tenant", "--value=database=default_database"];
-    server.check(&Api { name: "chroma", document, lists: &lists, first_page: 0, values: &values });
+    server.check(&Api {
+        name: "chroma",
+        document,
+        lists: &lists,
+        first_page: 0,
+        values: &values,
+        rules: "",
+    });
 }
 
 const KINTO_SETTINGS: &str = "\
@@ -142,7 +159,14 @@ fn kinto() {
     let response = &mut document["paths"]["/buckets"]["get"]["responses"]["200"];
     response["headers"]["Next-Page"] = json!({ "type": "string", "format": "uri" });
     let lists = [("get_buckets", "get_buckets().limit(size)", "id")];
-    server.check(&Api { name: "kinto", document, lists: &lists, first_page: 0, values: &[] });
+    server.check(&Api {
+        name: "kinto",
+        document,
+        lists: &lists,
+        first_page: 0,
+        values: &[],
+        rules: "",
+    });
 }
 
 fn names() -> Vec<String> {
@@ -172,6 +196,8 @@ struct Api<'a> {
     first_page: u8,
     /// The flags that give `conform` the values of path parameters.
     values: &'a [&'a str],
+    /// The rules that a user writes for lists without a suggestion.
+    rules: &'a str,
 }
 
 impl Api<'_> {
@@ -292,7 +318,7 @@ fn create_project(api: &Api<'_>) -> PathBuf {
     });
     let file = format!("{name}/counterpart.toml");
     let options = fs::read_to_string(project.join(&file)).unwrap();
-    write(&file, &(options + &rules.collect::<String>()));
+    write(&file, &(options + &rules.collect::<String>() + api.rules));
     run(&project, "generate", 0);
     project
 }

@@ -337,7 +337,8 @@ pub(crate) const PEERS: &[Component] = &[
         name: "Chroma",
         variable: "COUNTERPART_CHROMA",
         program: Some("chroma"),
-        needs: "`pip install chromadb==1.5.9`",
+        needs: "`pip install chromadb==1.5.9` in Python 3.14, since its onnxruntime has no build \
+                for 3.15",
     },
     Component {
         name: "Django REST framework",

@@ -17,8 +17,8 @@ fn path_of(server: &Server) -> Option<String> {
 }
 
 fn encoded(segment: &str) -> String {
-    /// What a segment must not have, and `*`, which axum would take for a wildcard. A `%` stays,
-    /// since the server's URL may be encoded already.
+    /// The characters to escape in a path segment, including `*`, which axum treats as a wildcard.
+    /// `%` isn't escaped, because the server URL may already be encoded.
     const ENCODED: &AsciiSet = &ESCAPED_IN_FRAGMENT.remove(b'%').add(b'/').add(b'?').add(b'*');
 
     let encoded = utf8_percent_encode(segment, ENCODED).to_string();

@@ -15,7 +15,7 @@ pub struct Action {
     pub change: Change<String>,
 }
 
-/// What an action does to its target. `V` is the type of an update's value, such as YAML text.
+/// The change that an action applies. `V` is the update's value type, such as a YAML string.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Change<V> {
     Update(V),
@@ -24,13 +24,14 @@ pub enum Change<V> {
     Copy(String),
 }
 
-/// A JSONPath. Its API paths are kept apart, so that actions that only differ in those can merge.
+/// An action's JSONPath. API paths are stored separately, so that actions making the same change
+/// under different paths can be merged.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Target {
-    /// The quoted keys of the path items that it starts at, such as `'/pets'`. If there are none,
-    /// it starts at the document's root.
+    /// The quoted API paths to select, such as `'/pets'`. If this is empty, `steps` starts at the
+    /// document root.
     pub paths: Vec<String>,
-    /// The steps from there, such as `.get.operationId`.
+    /// The remaining steps, such as `.get.operationId`.
     pub steps: String,
 }
 
@@ -40,24 +41,24 @@ impl Target {
         Self { paths: Vec::new(), steps: steps.to_owned() }
     }
 
-    /// Returns this target with more steps at its end.
+    /// Returns a copy of this target with `steps` appended.
     #[must_use]
     pub fn join(&self, steps: &str) -> Self {
         Self { paths: self.paths.clone(), steps: self.steps.clone() + steps }
     }
 
-    /// Returns the action that merges a value into all that this selects. The value must be one line
+    /// Returns an action that merges `value` into every selected node. The value must be one line
     /// of YAML, with backticks only inside double quotes.
     pub fn update(&self, value: &str) -> Action {
         Action { target: self.clone(), change: Change::Update(value.to_owned()) }
     }
 
-    /// Returns the action that removes all that this selects.
+    /// Returns an action that removes every selected node.
     pub fn remove(&self) -> Action {
         Action { target: self.clone(), change: Change::Remove }
     }
 
-    /// Returns the action that merges the value at `source` into all that this selects.
+    /// Returns an action that merges the value at `source` into every selected node.
     pub fn copy_from(&self, source: &Self) -> Action {
         Action { target: self.clone(), change: Change::Copy(source.to_string()) }
     }

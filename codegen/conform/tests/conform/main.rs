@@ -24,6 +24,7 @@ mod notes;
 mod overlay;
 mod pages;
 mod redirects;
+mod renames;
 mod repairs;
 mod report;
 mod requests;

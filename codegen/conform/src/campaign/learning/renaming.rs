@@ -76,9 +76,8 @@ impl<'c> Learner<'_, 'c> {
             is_made_up: self.known.is_made_up(name) && !is_guessable_number,
         };
         match rename::to_returned_name(&evidence) {
-            Rename::Moved => self.rename(old, new),
-            Rename::PossiblyMoved => self.known.adopt(new),
-            _ => {}
+            Rename::MayBeAnother => {}
+            outcome => self.rename(old, new, &outcome),
         }
     }
 
@@ -116,9 +115,9 @@ impl<'c> Learner<'_, 'c> {
             };
             match rename::to_sent_name(&evidence) {
                 Rename::MovedIfOldIsGone if self.fails_to_read(old) => {
-                    return self.rename(old, &new);
+                    return self.rename(old, &new, &Rename::Moved);
                 }
-                Rename::PossiblyMoved => self.known.adopt(&new),
+                Rename::PossiblyMoved => self.rename(old, &new, &Rename::PossiblyMoved),
                 _ => {}
             }
         }
@@ -143,11 +142,15 @@ impl<'c> Learner<'_, 'c> {
 
     /// Moves a resource, along with the run's resources under it. A made-up name is also replaced
     /// where it's a parent in other paths, like the owner in `/repos/{owner}/{repo}`. An address
-    /// that's known to hold existing data is never taken over.
-    fn rename(&mut self, old: &Address, new: &Address) {
+    /// that's known to hold existing data is never taken over. Unless the outcome is `Moved`, the
+    /// run keeps the old addresses too, so that cleanup tries both.
+    fn rename(&mut self, old: &Address, new: &Address, outcome: &Rename) {
+        let is_certain = *outcome == Rename::Moved;
         let old_name = last_id(old);
         let own: Vec<Address> = self.known.resources.in_state(State::Own).cloned().collect();
-        self.known.resources.remove(old);
+        if is_certain {
+            self.known.resources.remove(old);
+        }
 
         for from in own {
             let mut to = from.clone();
@@ -159,7 +162,9 @@ impl<'c> Learner<'_, 'c> {
             }
 
             if to != from && self.known.resources.state(&to) != Some(State::Found) {
-                self.known.resources.move_to(&from, &to);
+                if is_certain {
+                    self.known.resources.move_to(&from, &to);
+                }
                 self.known.adopt(&to);
             }
         }

@@ -48,15 +48,18 @@ fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
     generate_crate(&target, arguments, &mut Surveys::default(), &after_creation)
 }
 
+/// The `[features]` table in the generated manifest.
+pub(crate) fn crate_features(generation: &Generation) -> Option<toml::Value> {
+    let manifest = generation.product().files.iter().find(|file| file.path == "Cargo.toml")?;
+    manifest.text.parse::<toml::Table>().ok()?.remove("features")
+}
+
 /// Prints how to depend on a new crate, with the optional features that most programs need.
 fn print_usage(folder: &Path, generation: &Generation) {
     let path = shell::quoted(&folder.to_string_lossy());
     eprintln!("use it in your crate with `cargo add --path {path}`");
 
-    let manifest = generation.product().files.iter().find(|file| file.path == "Cargo.toml");
-    let manifest: toml::Table =
-        manifest.and_then(|file| file.text.parse().ok()).unwrap_or_default();
-    let Some(features) = manifest.get("features") else { return };
+    let Some(features) = crate_features(generation) else { return };
     let defaults = features.get("default").and_then(toml::Value::as_array);
     for (name, purpose) in [("serve", "run a server"), ("reqwest", "create a client from a URL")] {
         let is_default = defaults.is_some_and(|defaults| defaults.contains(&name.into()));

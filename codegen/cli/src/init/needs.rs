@@ -5,6 +5,7 @@ use counterpart_build::{Generation, Language};
 use counterpart_model::{Contract, Server};
 use itertools::Itertools;
 
+use crate::generate::crate_features;
 use crate::project::library_name;
 use crate::service::serves_rest;
 use crate::target::Target;
@@ -89,11 +90,8 @@ impl Needs {
             Language::Proto => &[("tls", has_client && !has_server), ("rest", has_rest)],
             _ => &[],
         };
-        let manifest = files.iter().find(|file| file.path == "Cargo.toml");
-        let manifest: toml::Table =
-            manifest.and_then(|file| file.text.parse().ok()).unwrap_or_default();
-        let is_offered =
-            |name: &str| manifest.get("features").is_some_and(|all| all.get(name).is_some());
+        let offered = crate_features(generation);
+        let is_offered = |name: &str| offered.iter().any(|all| all.get(name).is_some());
         let features = wanted.iter().filter(|(name, is_wanted)| *is_wanted && is_offered(name));
 
         let dependencies = match generation.language() {

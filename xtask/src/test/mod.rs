@@ -29,8 +29,8 @@ pub(crate) struct Arguments {
     /// `CI=true`, fail if one of those is missing, unless `COUNTERPART_OPTIONAL` lists its variable.
     #[arg(long)]
     pub(crate) all: bool,
-    /// Skip four fifths of the tests that need external programs or documents, except those of
-    /// `tests/compatibility`, `corpus.tsv` and `camara.tsv`. Five consecutive numbers cover all.
+    /// Skip four fifths of the tests that `--all` adds, except those of `tests/compatibility`,
+    /// `corpus.tsv` and `camara.tsv`. Five consecutive numbers cover all.
     #[arg(long, value_name = "NUMBER", requires = "all", conflicts_with = "filter")]
     pub(crate) sample: Option<usize>,
     /// Leave out the tests that have passed in this log of `cargo test`. That run's

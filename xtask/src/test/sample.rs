@@ -1,7 +1,8 @@
-//! `--sample`: runs only some of the tests that need external programs or documents.
+//! `--sample`: runs only some of the tests that need `--all`, because they're slow or use external
+//! programs or documents.
 //!
-//! Nothing marks such a test; it notices by itself that a component is missing. So a test program
-//! runs twice: the sampled tests with the components, and all others without them.
+//! Nothing marks such a test; it notices by itself that a variable is missing. So a test program
+//! runs twice: the sampled tests with the variables, and all others without them.
 
 use std::io;
 use std::path::Path;
@@ -16,7 +17,8 @@ const STRIDE: usize = 5;
 #[derive(Debug, Default)]
 pub(super) struct Pass {
     pub(super) omitted_tests: Vec<String>,
-    hides_components: bool,
+    /// Hides the components, and turns the slow tests off.
+    is_quick: bool,
 }
 
 impl Pass {
@@ -25,8 +27,8 @@ impl Pass {
             command.arg("--exact");
             command.args(self.omitted_tests.iter().flat_map(|test| ["--skip", test]));
         }
-        if self.hides_components {
-            command.env_remove("COUNTERPART_REQUIRED");
+        if self.is_quick {
+            command.env_remove("COUNTERPART_REQUIRED").env_remove("COUNTERPART_SLOW_TESTS");
             for component in components::ALL {
                 command.env_remove(component.variable);
             }
@@ -54,8 +56,8 @@ fn divide(tests: &[&str], number: usize) -> [Pass; 2] {
         group.push((*test).to_owned());
     }
     [
-        Pass { omitted_tests: others, hides_components: false },
-        Pass { omitted_tests: sampled, hides_components: true },
+        Pass { omitted_tests: others, is_quick: false },
+        Pass { omitted_tests: sampled, is_quick: true },
     ]
 }
 
@@ -73,9 +75,21 @@ mod tests {
     #[test]
     fn tests_outside_the_sample_run_without_components() {
         let [sampled, others] = divide(&TESTS, 11);
-        assert_eq!((tests_of(&sampled), sampled.hides_components), (vec!["b", "g"], false));
+        assert_eq!((tests_of(&sampled), sampled.is_quick), (vec!["b", "g"], false));
         assert_eq!(tests_of(&others), ["a", "c", "d", "e", "f"]);
-        assert!(others.hides_components);
+        assert!(others.is_quick);
+    }
+
+    #[test]
+    fn only_the_sample_has_slow_tests() {
+        let has_slow_tests = divide(&TESTS, 0).map(|pass| {
+            let mut command = Command::new("tests");
+            pass.restrict(command.env("COUNTERPART_SLOW_TESTS", "1"));
+            command
+                .get_envs()
+                .any(|(name, value)| name == "COUNTERPART_SLOW_TESTS" && value.is_some())
+        });
+        assert_eq!(has_slow_tests, [true, false]);
     }
 
     #[test]

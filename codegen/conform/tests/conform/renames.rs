@@ -16,9 +16,17 @@ use crate::support::{
 /// The repositories of each user.
 type Users = BTreeMap<String, BTreeSet<String>>;
 
-/// Responds like Gitea, which doesn't delete a user who still owns a repository. Unless `renames`
-/// is set, it accepts a new name and keeps the old one.
-fn respond(users: &mut Users, request: &Received, renames: bool) -> Reply {
+/// What a successful rename changes.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Renamed {
+    Address,
+    /// Only a name that no path has. Such a server also gives 403 for the repositories of an
+    /// unknown user, so a wrong guess can't be told from a leftover.
+    DisplayName,
+}
+
+/// Responds like Gitea, which doesn't delete a user who still owns a repository.
+fn respond(users: &mut Users, request: &Received, renamed: Renamed) -> Reply {
     let sent = request.json();
     let name = sent["name"].as_str().or(sent["new_name"].as_str());
     let name =
@@ -27,13 +35,18 @@ fn respond(users: &mut Users, request: &Received, renames: bool) -> Reply {
     let repository = |owner: &str, name: &str| json!({ "owner": owner, "name": name });
 
     match (request.method.as_str(), request.segments().as_slice(), name) {
+        (_, ["repos", user, _], _)
+            if !users.contains_key(*user) && renamed == Renamed::DisplayName =>
+        {
+            bare(403)
+        }
         (_, [_, user, ..], _) if !users.contains_key(*user) => bare(404),
         ("POST", ["users"], Some(name)) if !users.contains_key(name) => {
             users.insert(name.to_owned(), BTreeSet::new());
             Reply::json(201, &json!({ "name": name }))
         }
         ("POST", ["users", user, "rename"], Some(name)) if !users.contains_key(name) => {
-            if renames {
+            if renamed == Renamed::Address {
                 let repositories = users.remove(*user).unwrap();
                 users.insert(name.to_owned(), repositories);
             }
@@ -93,18 +106,18 @@ fn document() -> String {
 
 #[test]
 fn the_repositories_of_a_renamed_user_are_deleted() {
-    for renames in [true, false] {
+    for renamed in [Renamed::Address, Renamed::DisplayName] {
         let before = Users::from([("ada".to_owned(), ["notes".to_owned()].into())]);
         let users = Arc::new(Mutex::new(before.clone()));
         let shared = Arc::clone(&users);
-        let url = listen(move |request| respond(&mut shared.lock().unwrap(), request, renames));
+        let url = listen(move |request| respond(&mut shared.lock().unwrap(), request, renamed));
 
         let plan = Plan::new(Options { requests: 30, ..all() });
         let report = run(&url, &document(), &[], plan);
 
         assert!(has_succeeded(&report, "POST /users/{user}/repos"));
         assert!(has_succeeded(&report, "POST /users/{user}/rename"));
-        assert_eq!(*users.lock().unwrap(), before, "renames: {renames}");
-        assert_eq!(json_of(&report)["leftovers"], json!([]), "renames: {renames}");
+        assert_eq!(*users.lock().unwrap(), before, "{renamed:?}");
+        assert_eq!(json_of(&report)["leftovers"], json!([]), "{renamed:?}");
     }
 }

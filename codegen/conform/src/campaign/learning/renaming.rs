@@ -76,8 +76,9 @@ impl<'c> Learner<'_, 'c> {
             is_made_up: self.known.is_made_up(name) && !is_guessable_number,
         };
         match rename::to_returned_name(&evidence) {
-            Rename::MayBeAnother => {}
-            outcome => self.rename(old, new, &outcome),
+            Rename::Moved => self.rename(old, new),
+            Rename::PossiblyMoved => self.adopt_possible_name(old, new),
+            _ => {}
         }
     }
 
@@ -115,9 +116,9 @@ impl<'c> Learner<'_, 'c> {
             };
             match rename::to_sent_name(&evidence) {
                 Rename::MovedIfOldIsGone if self.fails_to_read(old) => {
-                    return self.rename(old, &new, &Rename::Moved);
+                    return self.rename(old, &new);
                 }
-                Rename::PossiblyMoved => self.rename(old, &new, &Rename::PossiblyMoved),
+                Rename::PossiblyMoved => self.adopt_possible_name(old, &new),
                 _ => {}
             }
         }
@@ -140,33 +141,43 @@ impl<'c> Learner<'_, 'c> {
         self.peek(address).is_some_and(|response| !(200..300).contains(&response.status))
     }
 
-    /// Moves a resource, along with the run's resources under it. A made-up name is also replaced
-    /// where it's a parent in other paths, like the owner in `/repos/{owner}/{repo}`. An address
-    /// that's known to hold existing data is never taken over. Unless the outcome is `Moved`, the
-    /// run keeps the old addresses too, so that cleanup tries both.
-    fn rename(&mut self, old: &Address, new: &Address, outcome: &Rename) {
-        let is_certain = *outcome == Rename::Moved;
-        let old_name = last_id(old);
-        let own: Vec<Address> = self.known.resources.in_state(State::Own).cloned().collect();
-        if is_certain {
-            self.known.resources.remove(old);
+    /// Moves a resource, along with the run's resources that have its name in their paths.
+    fn rename(&mut self, old: &Address, new: &Address) {
+        let moves = self.moves(old, new);
+        self.known.resources.remove(old);
+        for (from, to) in moves {
+            self.known.resources.move_to(&from, &to);
+            self.known.adopt(&to);
         }
+    }
 
-        for from in own {
+    /// Adopts the address that a resource may have moved to, and keeps the old one. The resources
+    /// that would have moved with it are read first, so that cleanup doesn't report mere guesses.
+    fn adopt_possible_name(&mut self, old: &Address, new: &Address) {
+        self.known.adopt(new);
+        for (_, to) in self.moves(old, new) {
+            if self.peek_body(&to).is_some() {
+                self.known.adopt(&to);
+            }
+        }
+    }
+
+    /// The old and new addresses of a renamed resource, and of the run's resources under it. A
+    /// made-up name is also replaced where it's a parent in other paths, like the owner in
+    /// `/repos/{owner}/{repo}`. An address that's known to hold existing data is left out.
+    fn moves(&self, old: &Address, new: &Address) -> Vec<(Address, Address)> {
+        let old_name = last_id(old);
+        let resources = &self.known.resources;
+        let moves = resources.in_state(State::Own).filter_map(|from| {
             let mut to = from.clone();
-            if old.contains(&from) {
+            if old.contains(from) {
                 to.ids.splice(..old.ids.len(), new.ids.iter().cloned());
             } else if self.known.is_made_up(old_name) {
                 let parents = to.ids.iter_mut().rev().skip(1);
                 parents.filter(|id| *id == old_name).for_each(|id| last_id(new).clone_into(id));
             }
-
-            if to != from && self.known.resources.state(&to) != Some(State::Found) {
-                if is_certain {
-                    self.known.resources.move_to(&from, &to);
-                }
-                self.known.adopt(&to);
-            }
-        }
+            (to != *from && resources.state(&to) != Some(State::Found)).then(|| (from.clone(), to))
+        });
+        moves.collect()
     }
 }

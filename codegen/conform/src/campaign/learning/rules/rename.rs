@@ -6,7 +6,8 @@ pub(crate) enum Rename {
     Moved,
     /// Like `Moved`, provided that reading the old address now returns an error status.
     MovedIfOldIsGone,
-    /// The run owns both addresses. The new one ends with a made-up string, so deleting it is safe.
+    /// The run owns both addresses. The new one ends with a made-up string, so it's safe to delete,
+    /// and so are the run's resources that now have that string in their paths.
     PossiblyMoved,
     /// Nothing changes, because the new address may belong to another resource.
     MayBeAnother,

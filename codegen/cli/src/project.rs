@@ -155,6 +155,14 @@ pub(crate) fn dependencies(
     tables.flatten().flatten()
 }
 
+/// The dependencies of a manifest's package, and those in its `[workspace.dependencies]`.
+pub(crate) fn own_and_shared_dependencies(
+    manifest: &toml::Table,
+) -> impl Iterator<Item = (&String, &toml::Value)> {
+    let shared = manifest.get("workspace").and_then(toml::Value::as_table);
+    shared.into_iter().chain([manifest]).flat_map(dependencies)
+}
+
 /// The name of a package in Rust code.
 pub(crate) fn library_name(package: &str) -> String {
     package.replace('-', "_")

@@ -108,17 +108,9 @@ fn is_unfinished(folder: &Path, project: &Project) -> bool {
 /// Returns true if the package or workspace at `root` lists the crate in `folder` as a dependency.
 fn has_path_dependency(root: &Path, folder: &Path) -> bool {
     let manifest = project::read_manifest(root).unwrap_or_default();
-    own_and_shared_dependencies(&manifest)
+    project::own_and_shared_dependencies(&manifest)
         .filter_map(|(_, entry)| entry.get("path")?.as_str())
         .any(|path| project::normalized(&root.join(path)) == project::normalized(folder))
-}
-
-/// The dependencies of a manifest's package, and those in its `[workspace.dependencies]`.
-fn own_and_shared_dependencies(
-    manifest: &toml::Table,
-) -> impl Iterator<Item = (&String, &toml::Value)> {
-    let shared = manifest.get("workspace").and_then(toml::Value::as_table);
-    shared.into_iter().chain([manifest]).flat_map(project::dependencies)
 }
 
 /// The current folder, unless the crate would replace a file of it, such as `openapi.json`.
@@ -266,7 +258,9 @@ fn taken_names(project: &Project, own_folder: &Path) -> BTreeSet<String> {
         if own.as_deref() == Some(folder) {
             let library = manifest.get("lib").and_then(|library| library.get("name")?.as_str());
             taken.extend(library.map(str::to_owned));
-            taken.extend(own_and_shared_dependencies(&manifest).map(|(key, _)| key.clone()));
+            taken.extend(
+                project::own_and_shared_dependencies(&manifest).map(|(key, _)| key.clone()),
+            );
         }
     }
     taken.iter().map(|name| library_name(name)).collect()

@@ -25,7 +25,7 @@ use super::missing::shown;
 use super::sources::{Package, Survey, Surveys};
 use crate::arguments::Format;
 use crate::diagnostics::print_diagnostics;
-use crate::project::{dependencies, library_name};
+use crate::project::{library_name, own_and_shared_dependencies};
 use crate::service::has_explicit_route;
 use crate::target::Target;
 
@@ -221,9 +221,8 @@ fn listed_services(text: &str) -> Option<Vec<String>> {
 fn may_serve_rest(survey: &Survey, packages: &[Package]) -> bool {
     let is_api = |key: &str| packages.iter().any(|package| package.api == library_name(key));
     let enables_rest = |manifest: &toml::Table| {
-        let shared = manifest.get("workspace").and_then(toml::Value::as_table);
-        let mut entries = shared.into_iter().chain([manifest]).flat_map(dependencies);
-        entries.any(|(key, entry)| is_api(key) && strings(entry.get("features")).contains(&"rest"))
+        own_and_shared_dependencies(manifest)
+            .any(|(key, entry)| is_api(key) && strings(entry.get("features")).contains(&"rest"))
     };
     let forwards_rest = |manifest: &toml::Table| {
         let features = manifest.get("features").and_then(toml::Value::as_table);

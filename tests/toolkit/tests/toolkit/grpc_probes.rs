@@ -35,7 +35,7 @@ pub(crate) const HANDLERS: [(&str, &str); 3] = [
     (
         "src/handlers/quiet.rs",
         "tokio::time::sleep(std::time::Duration::from_secs(65)).await;
-        Ok(_responses.send(request).await?)",
+        Ok(_responses.open().send(request).await?)",
     ),
     (
         "src/handlers/upload.rs",

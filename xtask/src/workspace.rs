@@ -12,6 +12,9 @@ pub(crate) type Outcome<T = ()> = Result<T, String>;
 /// The variable with the folder of programs that `cargo xtask test` has built.
 pub(crate) const PROGRAMS: &str = "COUNTERPART_PROGRAMS";
 
+/// The variable that enables the tests that take minutes.
+pub(crate) const SLOW_TESTS: &str = "COUNTERPART_SLOW_TESTS";
+
 /// The root of the repository. Tests that change a contract work on a copy, which
 /// `COUNTERPART_ROOT` names.
 pub(crate) fn root() -> PathBuf {

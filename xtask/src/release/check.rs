@@ -4,11 +4,10 @@
 use clap::ValueEnum;
 
 use super::{api, minimal_versions, version};
-use crate::workspace::{self, Outcome, cargo, git, root};
+use crate::workspace::{self, Outcome, SLOW_TESTS, cargo, git, root};
 use crate::{platforms, selections, test};
 
-/// The variables that enable a tier of tests.
-const SLOW: &str = "COUNTERPART_SLOW_TESTS";
+/// The variable that enables the soak tests.
 const SOAK: &str = "COUNTERPART_SOAK";
 
 #[derive(Debug, clap::Args)]
@@ -101,14 +100,14 @@ impl Check {
             Self::Features => selections::check_each_package(),
             Self::MinimalVersions => minimal_versions::check(),
             Self::Platforms => platforms::run(&platforms::Arguments { all: true }),
-            Self::Packaged => test_installed("packaged", SLOW, "readme::five_minutes"),
+            Self::Packaged => test_installed("packaged", SLOW_TESTS, "readme::five_minutes"),
             Self::Git => test_installed(
                 &format!("file://{}", root().display()),
-                SLOW,
+                SLOW_TESTS,
                 "readme::five_minutes",
             ),
             Self::Templates => {
-                test_installed("packaged", SLOW, "readme::next_steps")?;
+                test_installed("packaged", SLOW_TESTS, "readme::next_steps")?;
                 test_installed("packaged", SOAK, "template::a_new_")
             }
         }

@@ -21,7 +21,7 @@ use self::first_run::FirstRun;
 pub(crate) use self::part::Part;
 use self::suite::{Kind, Suite};
 use crate::components::{self, Component};
-use crate::workspace::{Outcome, PROGRAMS, root, target};
+use crate::workspace::{Outcome, PROGRAMS, SLOW_TESTS, root, target};
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct Arguments {
@@ -121,7 +121,7 @@ fn variables(arguments: &Arguments, selection: &Selection) -> Outcome<Variables>
         return Ok(variables);
     }
 
-    variables.insert("COUNTERPART_SLOW_TESTS", "1".into());
+    variables.insert(SLOW_TESTS, "1".into());
     let mut missing = Vec::new();
     let peers = if variables.contains_key("COUNTERPART_SOAK") { components::PEERS } else { &[] };
     for component in components::ALL.iter().chain(peers) {

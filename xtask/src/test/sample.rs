@@ -1,14 +1,15 @@
 //! `--sample`: runs only some of the tests that need `--all`, because they're slow or use external
 //! programs or documents.
 //!
-//! Nothing marks such a test; it notices by itself that a variable is missing. So a test program
-//! runs twice: the sampled tests with the variables, and all others without them.
+//! Nothing marks such a test; it notices by itself that an environment variable is missing. So a
+//! test program runs twice: the sampled tests with those variables, and all others without them.
 
 use std::io;
 use std::path::Path;
 use std::process::Command;
 
 use crate::components;
+use crate::workspace::SLOW_TESTS;
 
 /// One test in this many is in the sample.
 const STRIDE: usize = 5;
@@ -28,7 +29,7 @@ impl Pass {
             command.args(self.omitted_tests.iter().flat_map(|test| ["--skip", test]));
         }
         if self.is_quick {
-            command.env_remove("COUNTERPART_REQUIRED").env_remove("COUNTERPART_SLOW_TESTS");
+            command.env_remove("COUNTERPART_REQUIRED").env_remove(SLOW_TESTS);
             for component in components::ALL {
                 command.env_remove(component.variable);
             }
@@ -84,10 +85,8 @@ mod tests {
     fn only_the_sample_has_slow_tests() {
         let has_slow_tests = divide(&TESTS, 0).map(|pass| {
             let mut command = Command::new("tests");
-            pass.restrict(command.env("COUNTERPART_SLOW_TESTS", "1"));
-            command
-                .get_envs()
-                .any(|(name, value)| name == "COUNTERPART_SLOW_TESTS" && value.is_some())
+            pass.restrict(command.env(SLOW_TESTS, "1"));
+            command.get_envs().any(|(name, value)| name == SLOW_TESTS && value.is_some())
         });
         assert_eq!(has_slow_tests, [true, false]);
     }

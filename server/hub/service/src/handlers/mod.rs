@@ -10,7 +10,7 @@ mod sign_in;
 mod tools;
 mod workspaces;
 
-use crate::catalogue::{Catalogue, Loading};
+use crate::catalogue::{Catalogue, Listing, Loading};
 use crate::enablement::{Bindings, RecentBindings, bindings_of};
 use crate::health::HealthChecker;
 use crate::mcp::Gateway;
@@ -148,6 +148,14 @@ impl Handlers {
             .await
             .map_err(failure)?;
         Bindings::new(list.items, &self.catalogue).map_err(loading)
+    }
+
+    /// The catalogue's provider with the name in a request.
+    fn find_provider<E: From<ControlPlaneUnavailable> + From<ProviderNotFound>>(
+        &self,
+        name: &str,
+    ) -> Result<Listing, Failure<E>> {
+        Ok(self.catalogue.find(name).map_err(loading)?.ok_or_else(provider_not_found)?)
     }
 }
 

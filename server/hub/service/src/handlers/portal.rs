@@ -1,6 +1,6 @@
 //! Details about users, kinds, objects and clusters that the portal shows.
 
-use super::{Handlers, failure, loading, provider_not_found};
+use super::{Handlers, failure};
 use crate::enablement::count_objects;
 use crate::tenants::{Right, TenantName};
 use counterpart_hub_protocol::if_found;
@@ -17,8 +17,7 @@ impl Portal for Handlers {
 
     async fn list_kinds(&self, _: Call, request: ListKindsRequest) -> ListKindsResult {
         let ListKindsRequest { name } = request;
-        let provider = self.catalogue.find(name.as_str()).map_err(loading)?;
-        let provider = provider.ok_or_else(provider_not_found)?;
+        let provider = self.find_provider(&name)?;
 
         let mut items = Vec::new();
         if let Some(declared) = &provider.entry.spec.api_export {

@@ -1,7 +1,7 @@
 //! The catalogue, and heartbeats.
 
 use super::authenticator::ProviderToken;
-use super::{Handlers, failure, loading, provider_not_found};
+use super::{Handlers, failure, loading};
 use crate::catalogue::Listing;
 use crate::enablement::{claims_digest, listed_claims};
 use crate::provider_tokens::Access;
@@ -30,8 +30,7 @@ impl Providers for Handlers {
         call: Call,
         request: HeartbeatProviderRequest,
     ) -> HeartbeatProviderResult {
-        let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?;
-        let listing = listing.ok_or_else(provider_not_found)?;
+        let listing = self.find_provider(&request.name)?;
         let ProviderToken(token) =
             call.caller().get().ok_or_else(|| Unauthenticated::because("the token is missing"))?;
         let access = self

@@ -1,7 +1,7 @@
 //! User interfaces and backends of providers.
 
 use super::access::{OpenRequest, page_files, require_public_or_token};
-use super::{Handlers, access_ended, failure, loading, provider_not_found};
+use super::{Handlers, access_ended, failure};
 use crate::catalogue::Listing;
 use crate::proxy::{Destination, ForwardError, Mount, Permit};
 use crate::signing_keys::is_token_missing;
@@ -31,11 +31,7 @@ impl Proxies for Handlers {
         request: ProxyProviderUiRequest,
         original: OriginalRequest,
     ) -> ProxyProviderUiResult {
-        let listing = self
-            .catalogue
-            .find(request.name.as_str())
-            .map_err(loading)?
-            .ok_or_else(provider_not_found)?;
+        let listing = self.find_provider(&request.name)?;
         let ui = listing.entry.spec.ui.as_ref();
         let ui =
             ui.ok_or_else(|| ProviderHasNoUi::because("the provider has no user interface"))?;
@@ -59,11 +55,7 @@ impl Proxies for Handlers {
         request: ProxyProviderBackendRequest,
         original: OriginalRequest,
     ) -> ProxyProviderBackendResult {
-        let listing = self
-            .catalogue
-            .find(request.name.as_str())
-            .map_err(loading)?
-            .ok_or_else(provider_not_found)?;
+        let listing = self.find_provider(&request.name)?;
         if listing.entry.spec.backend.is_none() {
             return Err(ProviderHasNoBackend::because("the provider has no backend").into());
         }

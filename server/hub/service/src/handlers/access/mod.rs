@@ -12,7 +12,7 @@ pub(super) use self::public_paths::require_public_or_token;
 pub(super) use self::renewal::OpenRequest;
 
 use super::authenticator::KeyUnavailable;
-use super::{Handlers, admit, failure, loading, not_a_member, provider_not_found};
+use super::{Handlers, admit, failure, loading, not_a_member};
 use crate::catalogue::Listing;
 use crate::enablement::Bindings;
 use crate::proxy::Identity;
@@ -73,11 +73,7 @@ impl Handlers {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let right = Right::Use { provider: request.name.as_str() };
         let tenant = self.tenant(call, headers, (&request.org, &request.ws), right).await?;
-        let provider = self
-            .catalogue
-            .find(request.name.as_str())
-            .map_err(loading)?
-            .ok_or_else(provider_not_found)?;
+        let provider = self.find_provider(&request.name)?;
         self.require_enabled(&tenant, &provider).await?;
         let claims =
             Claims::new(call.caller().subject(), &provider.name, Some(tenant), PAGE_TOKEN_LIFETIME);

@@ -5,7 +5,7 @@ mod enable;
 
 use self::change_record::{Change, ChangeRecord};
 use self::enable::Enabling;
-use super::{Handlers, failure, loading, provider_not_found};
+use super::{Handlers, failure, loading};
 use crate::enablement::{Binding, Enabled, bindings_of};
 use crate::tenants::{Right, keep_allowed};
 use counterpart_hub_protocol::token::Tenant;
@@ -80,11 +80,7 @@ impl Enablement for Handlers {
     ) -> EnableProviderResult {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
-        let provider = self
-            .catalogue
-            .find(request.name.as_str())
-            .map_err(loading)?
-            .ok_or_else(provider_not_found)?;
+        let provider = self.find_provider(&request.name)?;
         let accepted = request.body.map(|body| body.accepted_claims.unwrap_or_default());
         let enabling = Enabling {
             hub: self,

@@ -20,8 +20,9 @@ use oracle::{Claim, DeclaredOperation, Oracle};
 /// Requests with different values until one is valid.
 const TRIES: u64 = 8;
 
-/// Operations to which no valid request can be sent. They count as failures.
-const UNREACHABLE: [(&str, &str); 2] = [
+/// Operations that the document itself makes fail, with the reason. They count as failures.
+const MISDECLARED: [(&str, &str); 3] = [
+    ("ogen-sample31.json GET /enumTest", "no value of an `enum` has its `format`"),
     ("ogen-sample31.json POST /oneofBug", "the alternatives of a `oneOf` in the request overlap"),
     ("DigitalOcean-public.v2.yaml PUT /<upload_url>", "the path is a placeholder for another URL"),
 ];
@@ -99,13 +100,7 @@ async fn visit_document(path: &Path, tally: &mut Tally) {
             Err(Failure::Gap(reason)) => {
                 Visited { name, excuse: Some(reason), head: Err("not mocked".to_owned()) }
             }
-            Err(Failure::Rejected(reason)) => {
-                let excuse = UNREACHABLE
-                    .iter()
-                    .find(|(known, _)| *known == name)
-                    .map(|(_, why)| (*why).to_owned());
-                Visited { name, excuse, head: Err(reason) }
-            }
+            Err(Failure::Rejected(reason)) => Visited { name, excuse: None, head: Err(reason) },
         });
     }
     let claims: Vec<&Claim> =
@@ -113,6 +108,8 @@ async fn visit_document(path: &Path, tally: &mut Tally) {
     let mut violations = oracle.check_bodies(&claims).into_iter();
     for Visited { name, excuse, head } in visited {
         let has_schema = matches!(head, Ok(Some(_)));
+        let mistake = MISDECLARED.iter().find(|(known, _)| *known == name);
+        let excuse = excuse.or(mistake.map(|(_, why)| (*why).to_owned()));
         match (if has_schema { violations.next().unwrap() } else { head.err() }, excuse) {
             (None, _) => {
                 (tally.accepted, tally.validated) =

@@ -8,9 +8,13 @@ use counterpart_test_support::corpus::documents;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Known broken references in public documents.
-const BROKEN: [(&str, &str); 2] =
-    [("chroma-sync31.json", "CP1001"), ("iceberg-s3-signer.yaml", "CP0010")];
+/// Known broken or refused references in public documents.
+const BROKEN: [(&str, &str); 3] = [
+    ("chroma-sync31.json", "CP1001"),
+    ("iceberg-s3-signer.yaml", "CP0010"),
+    // Its descriptions come from YAML files that have no definition.
+    ("DigitalOcean-public.v2.yaml", "CP0046"),
+];
 
 /// The documents with all their files. One of several files has a folder to itself, without the
 /// index.

@@ -314,8 +314,13 @@ fn check(model: Model, seed: u64) -> usize {
 
     // A run that sends nothing harms nothing either.
     let operations = report["coverage"]["operations"].as_array().unwrap();
-    let missed: Vec<_> =
+    let mut missed: Vec<_> =
         operations.iter().filter(|one| one["succeeded"] == false).map(|one| &one["id"]).collect();
+    // If one request returns an old job and then a new one, neither a status nor a counter shows
+    // that the second is new. The run may then have no job of its own in time to update it.
+    if model.reuses && model.statuses[0] == 200 && model.ids == Ids::Hashed {
+        missed.retain(|id| *id != "PUT /jobs/{id}");
+    }
     assert_eq!(missed.len(), usize::from(model.removal == Some(409)), "{context}: {missed:?}");
     left.len()
 }

@@ -86,6 +86,13 @@ impl Workspace {
     }
 }
 
+/// Silences Cargo's warning for a project that has no code yet to use its generated crate.
+fn allow_unused_dependencies(project: &Path) {
+    let manifest =
+        read(project, "Cargo.toml") + "\n[lints.cargo]\nunused_dependencies = \"allow\"\n";
+    write_if_changed(&project.join("Cargo.toml"), &manifest);
+}
+
 /// Adds a target that includes the output of a build script, and forbids lints that it doesn't
 /// trigger.
 fn include_modules(project: &Path) {
@@ -142,6 +149,7 @@ fn every_other_naming_position_passes_clippy() {
     for folder in ["examples", "tests"] {
         fs::remove_dir_all(published.join(folder)).unwrap();
     }
+    allow_unused_dependencies(&published);
     workspace.assert_no_warnings();
 }
 
@@ -157,7 +165,8 @@ fn names_in_protos_and_crds_pass_clippy() {
     for (position, proto) in documents::protos(&names) {
         workspace.init_file(&format!("proto-{position}"), "shop.proto", &proto);
     }
-    workspace.init_file("crd-names", "crds.yaml", &documents::crds(&names));
+    let controller = workspace.init_file("crd-names", "crds.yaml", &documents::crds(&names));
+    allow_unused_dependencies(&controller);
     workspace.assert_no_warnings();
 }
 

@@ -318,8 +318,8 @@ fn check(model: Model, seed: u64) -> usize {
         operations.iter().filter(|one| one["succeeded"] == false).map(|one| &one["id"]).collect();
     // If one request returns an old job and then a new one, neither a status nor a counter shows
     // that the second is new. The run may then have no job of its own in time to update it.
-    if model.reuses && model.statuses[0] == 200 && model.ids == Ids::Hashed {
-        missed.retain(|id| *id != "PUT /jobs/{id}");
+    if model.reuses && model.statuses[0] == 200 && model.ids != Ids::Serial {
+        missed.retain(|id| !id.as_str().unwrap().starts_with("PUT"));
     }
     assert_eq!(missed.len(), usize::from(model.removal == Some(409)), "{context}: {missed:?}");
     left.len()

@@ -411,6 +411,18 @@ fn a_folder_that_needs_a_note_waits_for_a_new_one() {
 }
 
 #[test]
+fn an_object_that_is_sent_as_a_list_keeps_clear_of_existing_notes() {
+    let model = Model {
+        name: "contents",
+        form: Form::Objects,
+        carrier: Carrier::NestedJson,
+        has_lists: false,
+        ..Model::PLAIN
+    };
+    check(model, 16_097_277_320_112_152_754);
+}
+
+#[test]
 fn existing_notes_survive_every_kind_of_reference() {
     let mut random = Random::new(seed());
     for _ in 0..sample_or_all(6, 200) {

@@ -248,11 +248,8 @@ impl<'c> Knowledge<'c> {
                 let mut found = self.resources.at(kind, State::Found);
                 found.any(|address| address.ids.last().is_some_and(|id| id == text))
             });
-            if !kinds.is_empty() && text.parse::<u32>().is_err() {
-                return Some(Referent::Kinds(kinds));
-            }
             if !kinds.is_empty() {
-                return Some(Referent::Any);
+                return Some(text.parse::<u32>().map_or(Referent::Kinds(kinds), |_| Referent::Any));
             }
         }
 
@@ -264,7 +261,9 @@ impl<'c> Knowledge<'c> {
             Some(Type::Text(Text { format, .. })) => {
                 !value.is_string() && (position.is_in_list || *format == Some(Format::Uri))
             }
-            _ => false,
+            // A server may read the list `[2]` as the object `{"id": 2}`, as serde does.
+            Some(ty) => position.is_in_list && !self.contract.types.members_of(ty).is_empty(),
+            None => false,
         };
         has_type_of_id.then_some(Referent::Any)
     }

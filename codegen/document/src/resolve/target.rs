@@ -97,15 +97,11 @@ impl<'w> Resolver<'w> {
             }
             Some(Lookup::Broken(source, found)) => {
                 if self.entered.borrow_mut().insert(source) {
-                    for diagnostic in found {
-                        let first = diagnostic.severity <= Severity::Skipped;
-                        let diagnostic = diagnostic.clone();
-                        let asked = first.then(|| reference.span());
-                        diagnostics.push(
-                            asked.into_iter().fold(diagnostic, |diagnostic, asked| {
-                                diagnostic.at(asked, "referenced here")
-                            }),
-                        );
+                    for mut diagnostic in found.iter().cloned() {
+                        if diagnostic.severity <= Severity::Skipped {
+                            diagnostic = diagnostic.at(reference.span(), "referenced here");
+                        }
+                        diagnostics.push(diagnostic);
                     }
                 }
                 None

@@ -143,11 +143,12 @@ impl<'c> Learner<'_, 'c> {
 
     /// Moves a resource, along with the run's resources that have its name in their paths.
     fn rename(&mut self, old: &Address, new: &Address) {
-        for (from, to) in self.moves(old, new) {
+        let moves = self.moves(old, new);
+        self.known.resources.remove(old);
+        for (from, to) in moves {
             self.known.resources.move_to(&from, &to);
             self.known.adopt(&to);
         }
-        self.known.resources.remove(old);
     }
 
     /// Adopts the address that a resource may have moved to, and keeps the old one. The resources
@@ -155,7 +156,7 @@ impl<'c> Learner<'_, 'c> {
     fn adopt_possible_name(&mut self, old: &Address, new: &Address) {
         self.known.adopt(new);
         for (_, to) in self.moves(old, new) {
-            if self.peek_body(&to).is_some() {
+            if to != *new && self.peek_body(&to).is_some() {
                 self.known.adopt(&to);
             }
         }
@@ -167,19 +168,16 @@ impl<'c> Learner<'_, 'c> {
     fn moves(&self, old: &Address, new: &Address) -> Vec<(Address, Address)> {
         let old_name = last_id(old);
         let resources = &self.known.resources;
-        resources
-            .in_state(State::Own)
-            .filter_map(|from| {
-                let mut to = from.clone();
-                if old.contains(from) {
-                    to.ids.splice(..old.ids.len(), new.ids.iter().cloned());
-                } else if self.known.is_made_up(old_name) {
-                    let parents = to.ids.iter_mut().rev().skip(1);
-                    parents.filter(|id| *id == old_name).for_each(|id| last_id(new).clone_into(id));
-                }
-                (to != *from && resources.state(&to) != Some(State::Found))
-                    .then(|| (from.clone(), to))
-            })
-            .collect()
+        let moves = resources.in_state(State::Own).filter_map(|from| {
+            let mut to = from.clone();
+            if old.contains(from) {
+                to.ids.splice(..old.ids.len(), new.ids.iter().cloned());
+            } else if self.known.is_made_up(old_name) {
+                let parents = to.ids.iter_mut().rev().skip(1);
+                parents.filter(|id| *id == old_name).for_each(|id| last_id(new).clone_into(id));
+            }
+            (to != *from && resources.state(&to) != Some(State::Found)).then(|| (from.clone(), to))
+        });
+        moves.collect()
     }
 }

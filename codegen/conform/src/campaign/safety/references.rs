@@ -248,8 +248,11 @@ impl<'c> Knowledge<'c> {
                 let mut found = self.resources.at(kind, State::Found);
                 found.any(|address| address.ids.last().is_some_and(|id| id == text))
             });
+            if !kinds.is_empty() && text.parse::<u32>().is_err() {
+                return Some(Referent::Kinds(kinds));
+            }
             if !kinds.is_empty() {
-                return Some(text.parse::<u32>().map_or(Referent::Kinds(kinds), |_| Referent::Any));
+                return Some(Referent::Any);
             }
         }
 

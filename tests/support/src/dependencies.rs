@@ -28,7 +28,7 @@ use crate::random::sample_or_all;
 const RUNTIMES: [&str; 2] = ["counterpart", "counterpart-grpc"];
 
 /// Silences Cargo's warning about dependencies that no code names. It can't exempt a single one.
-const ALLOW_UNUSED: &str = "[lints.cargo]\nunused_dependencies = \"allow\"\n";
+pub const ALLOW_UNUSED: &str = "[lints.cargo]\nunused_dependencies = \"allow\"\n";
 
 /// Selects the build of the runtime crates for a project.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::Build;
 use counterpart_test_support::cargo::nested_cargo;
 use counterpart_test_support::components::{slow_tests, soak_tests};
+use counterpart_test_support::dependencies::ALLOW_UNUSED;
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::root;
 use serde_json::Value;
@@ -88,8 +89,7 @@ impl Workspace {
 
 /// Silences Cargo's warning for a project that has no code yet to use its generated crate.
 fn allow_unused_dependencies(project: &Path) {
-    let manifest =
-        read(project, "Cargo.toml") + "\n[lints.cargo]\nunused_dependencies = \"allow\"\n";
+    let manifest = read(project, "Cargo.toml") + "\n" + ALLOW_UNUSED;
     write_if_changed(&project.join("Cargo.toml"), &manifest);
 }
 

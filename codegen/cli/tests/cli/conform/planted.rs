@@ -145,8 +145,10 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
             .arg(format!("--url={}/variants/{}/peer", tracker.url, fault.name))
             .arg(file("openapi.yaml"));
         let output = command.current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
-        assert!(matches!(output.status.code(), Some(0 | 1)), "{output:?}");
-        !output.status.success()
+        // A failure gives the exit code 1, or 130 if it cuts the stateful phase short.
+        let has_failure = String::from_utf8_lossy(&output.stdout).contains("= FAILURES =");
+        assert!(has_failure || output.status.success(), "{output:?}");
+        has_failure
     };
     let found: Vec<&Fault> = faults.iter().filter(is_found_by_peer).collect();
     println!("Schemathesis reports a failure for {} of {} faults", found.len(), faults.len());

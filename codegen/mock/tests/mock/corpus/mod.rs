@@ -20,11 +20,13 @@ use oracle::{Claim, DeclaredOperation, Oracle};
 /// Requests with different values until one is valid.
 const TRIES: u64 = 8;
 
-/// Operations that the document itself makes fail, with the reason. They count as failures.
-const MISDECLARED: [(&str, &str); 3] = [
-    ("ogen-sample31.json GET /enumTest", "no value of an `enum` has its `format`"),
-    ("ogen-sample31.json POST /oneofBug", "the alternatives of a `oneOf` in the request overlap"),
-    ("DigitalOcean-public.v2.yaml PUT /<upload_url>", "the path is a placeholder for another URL"),
+/// Operations that the document itself makes fail, each with the end of its fault's message. They
+/// count as failures.
+const MISDECLARED: [(&str, &str); 2] = [
+    // No value of an `enum` has its `format`.
+    ("ogen-sample31.json GET /enumTest", "value is not a \"time\""),
+    // The alternatives of a `oneOf` in the request overlap.
+    ("ogen-sample31.json POST /oneofBug", "no request was found"),
 ];
 
 #[derive(Default)]
@@ -108,9 +110,12 @@ async fn visit_document(path: &Path, tally: &mut Tally) {
     let mut violations = oracle.check_bodies(&claims).into_iter();
     for Visited { name, excuse, head } in visited {
         let has_schema = matches!(head, Ok(Some(_)));
-        let mistake = MISDECLARED.iter().find(|(known, _)| *known == name);
-        let excuse = excuse.or(mistake.map(|(_, why)| (*why).to_owned()));
-        match (if has_schema { violations.next().unwrap() } else { head.err() }, excuse) {
+        let fault = if has_schema { violations.next().unwrap() } else { head.err() };
+        let is_misdeclared = MISDECLARED.iter().any(|(known, expected)| {
+            *known == name && fault.as_ref().is_some_and(|fault| fault.ends_with(expected))
+        });
+        let excuse = excuse.or(is_misdeclared.then(|| "the document is at fault".to_owned()));
+        match (fault, excuse) {
             (None, _) => {
                 (tally.accepted, tally.validated) =
                     (tally.accepted + 1, tally.validated + usize::from(has_schema));

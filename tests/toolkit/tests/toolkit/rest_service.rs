@@ -39,6 +39,7 @@ const HANDLERS: [&str; 4] = [
     r#"Ok(types::google::api::HttpBody {
         content_type: "text/html".to_owned(),
         data: include_bytes!("page.html").to_vec(),
+        ..Default::default()
     })"#,
     r#"println!("{}", request.name); std::process::exit(0)"#,
 ];

@@ -145,7 +145,7 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
             .arg(format!("--url={}/variants/{}/peer", tracker.url, fault.name))
             .arg(file("openapi.yaml"));
         let output = command.current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
-        // A failure gives the exit code 1, or 130 if it cuts the stateful phase short.
+        // The exit code can't tell: a failure in the stateful phase gives 130, as an interrupt does.
         let has_failure = String::from_utf8_lossy(&output.stdout).contains("= FAILURES =");
         assert!(has_failure || output.status.success(), "{output:?}");
         has_failure

@@ -21,7 +21,7 @@ use oracle::{Claim, DeclaredOperation, Oracle};
 const TRIES: u64 = 8;
 
 /// Operations that the document itself makes fail, each with the end of its fault's message. They
-/// count as failures.
+/// don't count as accepted.
 const MISDECLARED: [(&str, &str); 2] = [
     // No value of an `enum` has its `format`.
     ("ogen-sample31.json GET /enumTest", "value is not a \"time\""),

@@ -7,7 +7,7 @@ use counterpart_core::formats::json_pointer;
 use counterpart_plugin_sdk::Call;
 use counterpart_plugin_sdk::Secret;
 use counterpart_plugin_sdk::extensions::Requests;
-use counterpart_plugin_sdk::settings::{error, warning};
+use counterpart_plugin_sdk::settings::{error, unused, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use serde::Deserialize;
 
@@ -190,28 +190,13 @@ impl Settings {
 /// Returns warnings about the general settings of a stack that this provider ignores, such as
 /// `region` and the time of expiry. A provider for a cloud would apply them.
 pub(crate) fn ignored(request: &PlanRequest) -> Vec<Problem> {
-    let application = request.application.clone().unwrap_or_default();
-    let envelope = request.envelope.clone().unwrap_or_default();
-    let settings = [
-        ("`application.image`", !application.image.is_empty()),
-        ("`application.mode`", !application.mode.is_empty()),
-        ("`application.web_runtime`", !application.web_runtime.is_empty()),
-        ("`region`", !envelope.region.is_empty()),
-        ("`domain`", !envelope.domain.is_empty()),
-        ("`state_backend`", !envelope.state_backend.is_empty()),
-        ("`monthly_budget_cents`", envelope.monthly_budget_cents != 0),
-    ];
-    let names: Vec<&str> =
-        settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
     let mut warnings = Vec::new();
-    if !names.is_empty() {
-        let message = format!(
-            "this provider ignores {}; it runs `command`, or a list of notes",
-            names.join(", ")
-        );
+    if let Some(names) = unused(request, &["application.version", "expires_at"]) {
+        let message =
+            format!("this provider ignores {names}; it runs `command`, or a list of notes");
         warnings.push(warning("", "ignored", &message));
     }
-    if let Some(end) = envelope.expires_at {
+    if let Some(end) = request.envelope.as_ref().and_then(|envelope| envelope.expires_at) {
         let has_expired = SystemTime::try_from(end).is_ok_and(|end| end <= SystemTime::now());
         let verb = if has_expired { "expired" } else { "expires" };
         let message = format!(

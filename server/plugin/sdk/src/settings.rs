@@ -17,7 +17,7 @@
 use counterpart_core::formats::json_pointer;
 use counterpart_grpc::Outcome;
 use plugin::problem::Invalid;
-use plugin::types::{Problem, TargetBlock, problem::Severity};
+use plugin::types::{PlanRequest, Problem, TargetBlock, problem::Severity};
 use serde::de::DeserializeOwned;
 use serde_path_to_error::Segment;
 
@@ -70,6 +70,26 @@ pub fn error(path: &str, rule: &str, message: &str) -> Problem {
 /// A problem that the user should know.
 pub fn warning(path: &str, rule: &str, message: &str) -> Problem {
     problem(Severity::Warning, path, rule, message)
+}
+
+/// Names the general settings in a request that aren't in `used`, for a warning that the provider
+/// ignores them: ``"`region`, `domain`"``. Returns `None` if there are none.
+pub fn unused(request: &PlanRequest, used: &[&str]) -> Option<String> {
+    let application = request.application.clone().unwrap_or_default();
+    let envelope = request.envelope.clone().unwrap_or_default();
+    let settings = [
+        ("application.image", !application.image.is_empty()),
+        ("application.mode", !application.mode.is_empty()),
+        ("application.version", !application.version.is_empty()),
+        ("application.web_runtime", !application.web_runtime.is_empty()),
+        ("region", !envelope.region.is_empty()),
+        ("domain", !envelope.domain.is_empty()),
+        ("state_backend", !envelope.state_backend.is_empty()),
+        ("monthly_budget_cents", envelope.monthly_budget_cents != 0),
+        ("expires_at", envelope.expires_at.is_some()),
+    ];
+    let unused = settings.iter().filter(|(name, is_set)| *is_set && !used.contains(name));
+    unused.map(|(name, _)| format!("`{name}`")).reduce(|list, name| list + ", " + &name)
 }
 
 fn problem(severity: Severity, path: &str, rule: &str, message: &str) -> Problem {

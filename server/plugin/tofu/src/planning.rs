@@ -2,7 +2,7 @@
 
 use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::operations::PlanError;
-use counterpart_plugin_sdk::settings::{error, invalid, read, warning};
+use counterpart_plugin_sdk::settings::{error, invalid, read, unused, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use counterpart_plugin_sdk::{Call, State};
 use counterpart_tofu::{Layout, SecretSettings, State as TofuState};
@@ -55,24 +55,9 @@ pub(crate) async fn state(
 
 /// A warning about the settings outside the block, none of which reaches the module.
 pub(crate) fn ignored(request: &PlanRequest) -> Option<Problem> {
-    let application = request.application.clone().unwrap_or_default();
-    let envelope = request.envelope.clone().unwrap_or_default();
-    let settings = [
-        ("`application.image`", !application.image.is_empty()),
-        ("`application.mode`", !application.mode.is_empty()),
-        ("`application.version`", !application.version.is_empty()),
-        ("`application.web_runtime`", !application.web_runtime.is_empty()),
-        ("`region`", !envelope.region.is_empty()),
-        ("`domain`", !envelope.domain.is_empty()),
-        ("`state_backend`", !envelope.state_backend.is_empty()),
-        ("`monthly_budget_cents`", envelope.monthly_budget_cents != 0),
-        ("`expires_at`", envelope.expires_at.is_some()),
-    ];
-    let names: Vec<&str> =
-        settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
-    let message =
-        format!("this provider ignores {}; the module gets only `variables`", names.join(", "));
-    (!names.is_empty()).then(|| warning("", "ignored", &message))
+    let names = unused(request, &[])?;
+    let message = format!("this provider ignores {names}; the module gets only `variables`");
+    Some(warning("", "ignored", &message))
 }
 
 /// Errors for settings such as `region`, if the module would use its own default of that name.

@@ -3,19 +3,15 @@
 use counterpart_build::Generation;
 use counterpart_model::rpc::{self, Contract, Input, Method, Output};
 
-use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator};
+use super::{Code, SHARED_TEMPLATES, Service, allocator};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/grpc/manifest.txt");
 
 /// Files that differ only in names. They are those of a service `my-service` for a contract with
 /// the service `Shop`.
-const TEMPLATES: [(&str, &str); 12] = [
-    (".dockerignore", DOCKERIGNORE),
-    (".gitignore", "/target\n"),
-    (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
+const TEMPLATES: [(&str, &str); 8] = [
     ("Cargo.toml", MANIFEST),
-    ("Dockerfile", DOCKERFILE),
     ("README.md", include_str!("../../templates/grpc/README.md")),
     ("src/lib.rs", include_str!("../../templates/grpc/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/grpc/src/main.rs")),
@@ -94,7 +90,7 @@ pub(super) fn code(
         parts.push((BUILDER, format!("grpc::rest::server({api}::REST_BINDINGS)")));
     }
 
-    let mut templates = TEMPLATES.to_vec();
+    let mut templates = [SHARED_TEMPLATES.as_slice(), &TEMPLATES].concat();
     templates.retain(|(_, template)| call.is_some() || !template.contains(CALL));
     let mut files = project.fill_in(&templates, &parts);
     allocator::add(project, allocator::GRPC_COMMENT, &mut files);

@@ -6,7 +6,7 @@ use counterpart_emit::router_outline;
 use counterpart_model::Contract;
 
 use super::base_path::base_path;
-use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator, call};
+use super::{Code, SHARED_TEMPLATES, Service, allocator, call};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/service/manifest.txt");
@@ -52,12 +52,8 @@ const SERVES: &str = "serves http://127.0.0.1:8080";
 
 /// Files that differ only in names. They are those of a service `my-service` for the example
 /// document.
-const TEMPLATES: [(&str, &str); 8] = [
-    (".dockerignore", DOCKERIGNORE),
-    (".gitignore", "/target\n"),
-    (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
+const TEMPLATES: [(&str, &str); 4] = [
     ("Cargo.toml", MANIFEST),
-    ("Dockerfile", DOCKERFILE),
     ("README.md", include_str!("../../templates/service/README.md")),
     ("src/lib.rs", include_str!("../../templates/service/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/service/src/main.rs")),
@@ -97,7 +93,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Option<Code> {
         parts.push((LAST_VARIABLE, format!("{LAST_VARIABLE}{CURSOR_KEYS}")));
     }
 
-    let mut templates = TEMPLATES.to_vec();
+    let mut templates = [SHARED_TEMPLATES.as_slice(), &TEMPLATES].concat();
     let contract = product.contract.as_ref().filter(|_| project.has_simple_client(generation));
     if let Some(contract) = contract
         && let Some(mut call) = call::example_call(contract)

@@ -22,9 +22,13 @@ pub(crate) use self::grpc::{has_explicit_route, serves_rest};
 use crate::installation::Installation;
 use crate::project::library_name;
 
-/// Files of both kinds of services for a container image.
-const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
-const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
+/// The templates that both kinds of services have.
+const SHARED_TEMPLATES: [(&str, &str); 4] = [
+    (".dockerignore", "/.env\n/.git\n/target\n"),
+    (".gitignore", "/target\n"),
+    (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
+    ("Dockerfile", include_str!("../../templates/service/Dockerfile")),
+];
 
 /// The test that fails if the generated crate is out of date, and the runtime's name in it.
 const FRESHNESS_TEST: &str = include_str!("../../templates/service/tests/generated_crate.rs");

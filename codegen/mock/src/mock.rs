@@ -30,6 +30,9 @@ use crate::surface::{Route, decoding_first, surface, unchecked};
 use crate::visit::{Remarks, Visit};
 use crate::watch::{Stamps, Watched};
 
+/// The header of a response with a JSON body.
+const JSON: [(&str, &str); 1] = [("content-type", "application/json")];
+
 /// The header field with a remark for the developer.
 const NOTE: &str = "mock-note";
 
@@ -304,11 +307,8 @@ impl Mock {
         }
         let body =
             serde_json::json!({ "code": 12, "message": "Method Not Allowed", "details": [] });
-        let response = Response::builder()
-            .status(StatusCode::METHOD_NOT_ALLOWED)
-            .header(http::header::ALLOW, allowed.join(", "))
-            .header(http::header::CONTENT_TYPE, "application/json");
-        response.body(Body::from(body.to_string())).ok()
+        let allow = [(http::header::ALLOW, allowed.join(", "))];
+        Some((StatusCode::METHOD_NOT_ALLOWED, allow, JSON, body.to_string()).into_response())
     }
 
     fn path_hint(&self, unknown: &str) -> Option<String> {
@@ -464,9 +464,7 @@ fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> 
     {
         body = serde_json::json!({ "error": body });
     }
-    let response =
-        Response::builder().status(status).header(http::header::CONTENT_TYPE, "application/json");
-    response.body(Body::from(body.to_string())).ok()
+    Some((status, JSON, body.to_string()).into_response())
 }
 
 fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {

@@ -248,11 +248,10 @@ impl<'c> Knowledge<'c> {
                 let mut found = self.resources.at(kind, State::Found);
                 found.any(|address| address.ids.last().is_some_and(|id| id == text))
             });
-            if !kinds.is_empty() && text.parse::<u32>().is_err() {
-                return Some(Referent::Kinds(kinds));
-            }
             if !kinds.is_empty() {
-                return Some(Referent::Any);
+                // A number may also be the ID of a kind that the run hasn't listed.
+                let is_number = text.parse::<u32>().is_ok();
+                return Some(if is_number { Referent::Any } else { Referent::Kinds(kinds) });
             }
         }
 

@@ -96,6 +96,47 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
     run(&url, &document(&paths), &[], plan(Calls::All))
 }
 
+/// The changes to `/files/1`, whose content `POST /import` replaces.
+fn import_file(
+    media_type: &'static str,
+    before: &'static [u8],
+    after: &'static [u8],
+) -> Vec<String> {
+    let mut content = before;
+    let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
+        ("POST", "/import") => {
+            content = after;
+            Reply::json(200, &json!({}))
+        }
+        ("GET", "/files/1") => {
+            Reply::empty(200).with("Content-Type", media_type).map_body(|_| content.to_vec())
+        }
+        _ => Reply::json(404, &json!({})),
+    });
+
+    let id = json!({ "name": "id", "in": "path", "required": true, "schema": { "enum": [1] } });
+    let paths = json!({
+        "/import": { "post": writing_operation(200, &json!({ "type": "object" })) },
+        "/files/{id}": { "parameters": [id], "get": operation(200) },
+    });
+    changes(&run(&url, &document(&paths), &[], plan(Calls::All)))
+}
+
+#[test]
+fn a_file_is_only_reported_if_it_has_changed() {
+    let files: [(_, &[u8], &[u8]); 5] = [
+        ("text/plain", b"old", b"new"),
+        ("text/csv", b"id\n1\n", b"id\n2\n"),
+        ("application/json", br#""old""#, br#""new""#),
+        ("image/png", b"\x89PNG", b"\x89PNG\r\n"),
+        ("application/octet-stream", b"", b"new"),
+    ];
+    for (media_type, before, after) in files {
+        assert_eq!(import_file(media_type, before, before), [""; 0], "{media_type}");
+        assert_eq!(import_file(media_type, before, after), ["/files/1: changed"], "{media_type}");
+    }
+}
+
 #[test]
 fn a_changed_singleton_is_reported() {
     let branding = |title| json!({ "title": title, "colors": ["red"], "menu": { "items": [] } });

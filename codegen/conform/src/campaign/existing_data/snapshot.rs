@@ -123,6 +123,16 @@ pub(crate) fn content(response: &Response) -> Option<Value> {
     response.json().or_else(|| is_text.then(|| String::from_utf8_lossy(&response.body).into()))
 }
 
+/// What is compared of a single resource: its JSON, its text, or the length of a binary file. An
+/// archive's bytes often include the time of the request.
+pub(crate) fn resource_content(response: &Response) -> Value {
+    let body = &response.body;
+    response
+        .json()
+        .or_else(|| str::from_utf8(body).ok().map(Value::from))
+        .unwrap_or(body.len().into())
+}
+
 /// Tells a list from a singleton that has arrays, like `{"theme": "dark", "admins": […]}`. A list
 /// is compared item by item, because test data may change its total and its links.
 pub(crate) fn is_list(known: &Knowledge<'_>, operation: &Operation, body: &Value) -> bool {

@@ -18,7 +18,7 @@ use counterpart_values::names::{has_word, is_id, words};
 use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
-use crate::campaign::existing_data::snapshot::content;
+use crate::campaign::existing_data::snapshot::{content, resource_content};
 use crate::campaign::existing_data::{ExistingData, Form, Read, Seen, id_of};
 use crate::campaign::session::Session;
 use crate::changes::{Change, Changes, Obstacle};
@@ -158,7 +158,12 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         let Some(response) = self.session.sender.read(&read.request) else {
             return Repetition::Failed;
         };
+        let was_file = read.form == Form::Resource
+            && read.resources.iter().all(|seen| scalar(&seen.value).is_some());
         match content(&response) {
+            _ if was_file && response.status == 200 => {
+                Repetition::Body(resource_content(&response))
+            }
             // A maintenance page would otherwise look like a list without any item.
             Some(Value::String(_)) if read.form != Form::Singleton => Repetition::Failed,
             Some(body) => Repetition::Body(body),

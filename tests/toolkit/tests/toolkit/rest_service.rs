@@ -35,7 +35,7 @@ message Note { string name = 1; }
 /// The bodies of the handlers, in the order of the methods.
 const HANDLERS: [&str; 4] = [
     "Ok(request)",
-    "std::future::pending().await",
+    "let _open = _responses.open(); std::future::pending().await",
     r#"Ok(types::google::api::HttpBody {
         content_type: "text/html".to_owned(),
         data: include_bytes!("page.html").to_vec(),

@@ -108,16 +108,18 @@ fn import_file(
             content = after;
             Reply::json(200, &json!({}))
         }
+        ("GET", "/files") => Reply::json(200, &json!([{ "id": 1 }])),
         ("GET", "/files/1") => {
             Reply::empty(200).with("Content-Type", media_type).map_body(|_| content.to_vec())
         }
         _ => Reply::json(404, &json!({})),
     });
 
-    let id = json!({ "name": "id", "in": "path", "required": true, "schema": { "enum": [1] } });
+    let id = &item("id", "integer")["parameters"];
     let paths = json!({
         "/import": { "post": writing_operation(200, &json!({ "type": "object" })) },
-        "/files/{id}": { "parameters": [id], "get": operation(200) },
+        "/files": { "get": operation(200) },
+        "/files/{id}": { "parameters": id, "get": operation(200) },
     });
     changes(&run(&url, &document(&paths), &[], plan(Calls::All)))
 }

@@ -7,7 +7,7 @@ use counterpart_core::formats::json_pointer;
 use counterpart_plugin_sdk::Call;
 use counterpart_plugin_sdk::Secret;
 use counterpart_plugin_sdk::extensions::Requests;
-use counterpart_plugin_sdk::settings::{error, unused, warning};
+use counterpart_plugin_sdk::settings::{error, ignored_names, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use serde::Deserialize;
 
@@ -191,7 +191,8 @@ impl Settings {
 /// `region` and the time of expiry. A provider for a cloud would apply them.
 pub(crate) fn ignored(request: &PlanRequest) -> Vec<Problem> {
     let mut warnings = Vec::new();
-    if let Some(names) = unused(request, &["application.version", "expires_at"]) {
+    // `expires_at` has its own warning below.
+    if let Some(names) = ignored_names(request, &["application.version", "expires_at"]) {
         let message =
             format!("this provider ignores {names}; it runs `command`, or a list of notes");
         warnings.push(warning("", "ignored", &message));

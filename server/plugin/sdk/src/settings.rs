@@ -72,9 +72,19 @@ pub fn warning(path: &str, rule: &str, message: &str) -> Problem {
     problem(Severity::Warning, path, rule, message)
 }
 
-/// Names the general settings in a request that aren't in `used`, for a warning that the provider
-/// ignores them: ``"`region`, `domain`"``. Returns `None` if there are none.
-pub fn unused(request: &PlanRequest, used: &[&str]) -> Option<String> {
+/// Lists the general settings in a request that a provider ignores, or returns `None` if there are
+/// none. `used` has the others, named like the fields of the envelope, or `application.FIELD`.
+///
+/// ```
+/// use counterpart_plugin_sdk::settings::ignored_names;
+/// use counterpart_plugin_sdk::types::PlanRequest;
+///
+/// let mut request = PlanRequest::default();
+/// request.envelope.get_or_insert_default().region = "eu".into();
+/// assert_eq!(ignored_names(&request, &[]).as_deref(), Some("`region`"));
+/// assert_eq!(ignored_names(&request, &["region"]), None);
+/// ```
+pub fn ignored_names(request: &PlanRequest, used: &[&str]) -> Option<String> {
     let application = request.application.clone().unwrap_or_default();
     let envelope = request.envelope.clone().unwrap_or_default();
     let settings = [

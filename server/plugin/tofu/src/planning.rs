@@ -2,7 +2,7 @@
 
 use counterpart_plugin_sdk::extensions::Requests;
 use counterpart_plugin_sdk::operations::PlanError;
-use counterpart_plugin_sdk::settings::{error, invalid, read, unused, warning};
+use counterpart_plugin_sdk::settings::{error, ignored_names, invalid, read, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use counterpart_plugin_sdk::{Call, State};
 use counterpart_tofu::{Layout, SecretSettings, State as TofuState};
@@ -55,7 +55,7 @@ pub(crate) async fn state(
 
 /// A warning about the settings outside the block, none of which reaches the module.
 pub(crate) fn ignored(request: &PlanRequest) -> Option<Problem> {
-    let names = unused(request, &[])?;
+    let names = ignored_names(request, &[])?;
     let message = format!("this provider ignores {names}; the module gets only `variables`");
     Some(warning("", "ignored", &message))
 }

@@ -31,7 +31,7 @@ use crate::visit::{Remarks, Visit};
 use crate::watch::{Stamps, Watched};
 
 /// The header of a response with a JSON body.
-const JSON: [(&str, &str); 1] = [("content-type", "application/json")];
+const JSON_TYPE: [(&str, &str); 1] = [("content-type", "application/json")];
 
 /// The header field with a remark for the developer.
 const NOTE: &str = "mock-note";
@@ -308,7 +308,7 @@ impl Mock {
         let body =
             serde_json::json!({ "code": 12, "message": "Method Not Allowed", "details": [] });
         let allow = [(http::header::ALLOW, allowed.join(", "))];
-        Some((StatusCode::METHOD_NOT_ALLOWED, allow, JSON, body.to_string()).into_response())
+        Some((StatusCode::METHOD_NOT_ALLOWED, allow, JSON_TYPE, body.to_string()).into_response())
     }
 
     fn path_hint(&self, unknown: &str) -> Option<String> {
@@ -464,7 +464,7 @@ fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> 
     {
         body = serde_json::json!({ "error": body });
     }
-    Some((status, JSON, body.to_string()).into_response())
+    Some((status, JSON_TYPE, body.to_string()).into_response())
 }
 
 fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {

@@ -29,6 +29,8 @@ pub(crate) enum Obstacle {
     Unlisted,
     /// The request has failed, or the time was up.
     Unreadable,
+    /// The response differs, but is a file or text, which may have a timestamp or test data.
+    OtherFile,
     /// The run had reached its limit of recorded resources.
     Unrecorded,
     /// It's missing, but nothing shows that it existed before the run's first write.
@@ -132,6 +134,7 @@ fn predicate(change: &Change) -> String {
             "is no longer listed (deleted, or moved to another page)"
         }
         Change::Unknown(Obstacle::Unreadable) => "couldn't be fetched again",
+        Change::Unknown(Obstacle::OtherFile) => "now returns a different file or text",
         Change::Unknown(Obstacle::MayBeOwn) => "is missing, but may have been test data",
         Change::Unknown(Obstacle::Unrecorded) => {
             "wasn't recorded because the tracking limit was reached"

@@ -111,6 +111,7 @@ cfg_select! {
         mod draft;
         mod envelope;
         mod excerpt;
+        mod hash;
         mod hints;
         pub mod http;
         mod id;

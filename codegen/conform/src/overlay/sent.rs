@@ -2,9 +2,10 @@
 //! data, and many of those values are invalid on purpose.
 
 use std::collections::{HashMap, HashSet};
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use serde_json::Value;
+
+use crate::hash::hash;
 
 /// The hashes of the values, by the name of their parameter or closest property.
 #[derive(Debug, Default)]
@@ -27,8 +28,4 @@ impl SentValues {
     pub(super) fn has_value(&self, name: &str, value: &Value) -> bool {
         self.0.get(name).is_some_and(|values| values.contains(&hash(value)))
     }
-}
-
-fn hash(value: &Value) -> u64 {
-    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
 }

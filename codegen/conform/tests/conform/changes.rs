@@ -96,20 +96,13 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
     run(&url, &document(&paths), &[], plan(Calls::All))
 }
 
-/// The changes to `/files/1`, whose content `POST /import` replaces.
-fn import_file(
-    media_type: &'static str,
-    before: &'static [u8],
-    after: &'static [u8],
-) -> Vec<String> {
-    let mut content = before;
-    let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
-        ("POST", "/import") => {
-            content = after;
-            Reply::json(200, &json!({}))
-        }
-        ("GET", "/files") => Reply::json(200, &json!([{ "id": 1 }])),
-        ("GET", "/files/1") => {
+/// The changes to `/files/1`, whose content is `after` from the second request on.
+fn read_file(media_type: &'static str, before: &'static [u8], after: &'static [u8]) -> Vec<String> {
+    let mut next = before;
+    let url = listen(move |request| match request.target.as_str() {
+        "/files" => Reply::json(200, &json!([{ "id": 1 }])),
+        "/files/1" => {
+            let content = std::mem::replace(&mut next, after);
             Reply::empty(200).with("Content-Type", media_type).map_body(|_| content.to_vec())
         }
         _ => Reply::json(404, &json!({})),
@@ -117,25 +110,24 @@ fn import_file(
 
     let id = &item("id", "integer")["parameters"];
     let paths = json!({
-        "/import": { "post": writing_operation(200, &json!({ "type": "object" })) },
         "/files": { "get": operation(200) },
         "/files/{id}": { "parameters": id, "get": operation(200) },
     });
-    changes(&run(&url, &document(&paths), &[], plan(Calls::All)))
+    changes(&run(&url, &document(&paths), &[], plan(Calls::Reading)))
 }
 
 #[test]
-fn a_file_is_only_reported_if_it_has_changed() {
+fn a_file_is_only_reported_if_it_differs() {
     let files: [(_, &[u8], &[u8]); 5] = [
         ("text/plain", b"old", b"new"),
         ("text/csv", b"id\n1\n", b"id\n2\n"),
         ("application/json", br#""old""#, br#""new""#),
-        ("image/png", b"\x89PNG", b"\x89PNG\r\n"),
+        ("image/png", b"\x89old", b"\x89new"),
         ("application/octet-stream", b"", b"new"),
     ];
     for (media_type, before, after) in files {
-        assert_eq!(import_file(media_type, before, before), [""; 0], "{media_type}");
-        assert_eq!(import_file(media_type, before, after), ["/files/1: changed"], "{media_type}");
+        assert_eq!(read_file(media_type, before, before), [""; 0], "{media_type}");
+        assert_eq!(read_file(media_type, before, after), ["/files/1: unknown"], "{media_type}");
     }
 }
 

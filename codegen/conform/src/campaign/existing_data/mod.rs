@@ -16,7 +16,7 @@ use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, ENVELOPES, items_in, lists_in};
 use serde_json::Value;
 
-use self::snapshot::{Snapshot, resource_content};
+use self::snapshot::{Snapshot, json_or_hash};
 use super::knowledge::Knowledge;
 use super::knowledge::keys::{Listing, distinct_properties};
 use super::lists::{Lists, is_unpaged};
@@ -106,7 +106,7 @@ impl ExistingData {
             let seen = Seen {
                 label: address.path(),
                 address: Some(address),
-                value: resource_content(success.response),
+                value: json_or_hash(success.response),
                 ..Seen::default()
             };
             (Form::Resource, vec![seen])

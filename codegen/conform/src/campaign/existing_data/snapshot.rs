@@ -12,6 +12,7 @@ use crate::campaign::knowledge::Knowledge;
 use crate::campaign::lists::{has_pages, is_unpaged};
 use crate::campaign::safety::gate::Cleared;
 use crate::client::{Request, Response};
+use crate::hash::hash;
 use crate::operation_index::OperationIndex;
 
 /// The properties in which an envelope commonly has its items.
@@ -123,14 +124,9 @@ pub(crate) fn content(response: &Response) -> Option<Value> {
     response.json().or_else(|| is_text.then(|| String::from_utf8_lossy(&response.body).into()))
 }
 
-/// What is compared of a single resource: its JSON, its text, or the length of a binary file. An
-/// archive's bytes often include the time of the request.
-pub(crate) fn resource_content(response: &Response) -> Value {
-    let body = &response.body;
-    response
-        .json()
-        .or_else(|| str::from_utf8(body).ok().map(Value::from))
-        .unwrap_or(body.len().into())
+/// A resource's JSON, or the hash of any other body, such as a file.
+pub(crate) fn json_or_hash(response: &Response) -> Value {
+    response.json().unwrap_or_else(|| hash(&response.body).into())
 }
 
 /// Tells a list from a singleton that has arrays, like `{"theme": "dark", "admins": […]}`. A list

@@ -143,7 +143,7 @@ impl<'c> Learner<'_, 'c> {
 
     /// Moves a resource, along with the run's resources that have its name in their paths.
     fn rename(&mut self, old: &Address, new: &Address) {
-        // `moves` only sees the resources that still exist, so it comes first.
+        // `moves` only sees the resources that still exist, so call it before `remove`.
         let moves = self.moves(old, new);
         self.known.resources.remove(old);
         for (from, to) in moves {

@@ -181,7 +181,12 @@ fn mutate(document: &mut Value, random: &mut Random) {
 fn runs_cleanly(root: &Path, arguments: &[&str], document: &Value) -> bool {
     let output = capped(root, arguments);
     let printed = text(&output);
-    let is_reported = output.status.code() == Some(1) && !printed.is_empty();
+    let is_reported = match output.status.code() {
+        Some(1) => !printed.is_empty(),
+        // `diff` keeps 1 for breaking changes.
+        Some(2) => printed.contains("nothing was compared"),
+        _ => false,
+    };
     assert!(
         output.status.success() || is_reported,
         "{arguments:?}: {document}\n{}",

@@ -13,8 +13,9 @@ use counterpart_test_support::random::{Random, sample_or_all};
 /// Kilobytes of address space: half a gigabyte, and some for the program itself.
 const MEMORY: u32 = 640_000;
 
-/// Seconds of CPU time, many times as many as a release build needs.
-const CPU_SECONDS: u32 = 20;
+/// Seconds of CPU time. A debug build can need 13 to reach the loader's own limits, and more on a
+/// busy machine. Without those limits, these documents would take hours.
+const CPU_SECONDS: u32 = 120;
 
 struct Folder(PathBuf);
 

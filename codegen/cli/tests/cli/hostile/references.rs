@@ -183,13 +183,14 @@ fn runs_cleanly(root: &Path, arguments: &[&str], document: &Value) -> bool {
     let printed = text(&output);
     let is_reported = match output.status.code() {
         Some(1) => !printed.is_empty(),
-        // `diff` keeps 1 for breaking changes.
-        Some(2) => printed.contains("nothing was compared"),
+        // `diff` keeps 1 for breaking changes. Only the new version can be at fault.
+        Some(2) => printed.contains("the new version has"),
         _ => false,
     };
     assert!(
         output.status.success() || is_reported,
-        "{arguments:?}: {document}\n{}",
+        "{arguments:?}: {}\n{document}\n{}",
+        output.status,
         start(&printed)
     );
     !printed.contains("[CP")

@@ -1,12 +1,11 @@
 //! A mock on a socket, with CORS, a log and reloading.
 
-use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, mpsc};
 use std::{fmt, io, thread};
 
 use axum::body::Body;
 use axum::response::IntoResponse;
-use counterpart::server::serve;
+use counterpart::server::{Serve, serve};
 use counterpart_diagnostic::render::escape;
 use http::{Request, Response, StatusCode};
 use tokio::net::TcpListener;
@@ -81,11 +80,10 @@ impl Server {
     /// of tokio.
     pub fn run(self, listener: std::net::TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;
-        let refusals = lock(&self.mock).refusals();
-        let (router, _watching) = self.start(listener.local_addr()?)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(async {
-            serve(TcpListener::from_std(listener)?, router).with_refusals_of(refusals).await
+            let (serving, _watching) = self.start(TcpListener::from_std(listener)?)?;
+            serving.await
         })
     }
 
@@ -98,16 +96,16 @@ impl Server {
         listener: TcpListener,
         end: impl Future<Output = ()> + Send + 'static,
     ) -> io::Result<()> {
-        let refusals = lock(&self.mock).refusals();
-        let (router, _watching) = self.start(listener.local_addr()?)?;
-        serve(listener, router).with_refusals_of(refusals).with_shutdown(end).await
+        let (serving, _watching) = self.start(listener)?;
+        serving.with_shutdown(end).await
     }
 
     /// The files are watched until the sender is dropped.
-    fn start(self, address: SocketAddr) -> io::Result<(axum::Router, mpsc::Sender<()>)> {
+    fn start(self, listener: TcpListener) -> io::Result<(Serve, mpsc::Sender<()>)> {
+        let refusals = lock(&self.mock).refusals();
         let source = lock(&self.mock).source.clone();
-        let server =
-            Arc::new(Self { is_on_loopback: address.ip().to_canonical().is_loopback(), ..self });
+        let is_on_loopback = listener.local_addr()?.ip().to_canonical().is_loopback();
+        let server = Arc::new(Self { is_on_loopback, ..self });
         let (watching, stop) = mpsc::channel();
         if let Some((input, stamps)) = source {
             let server = server.clone();
@@ -116,7 +114,8 @@ impl Server {
                 .spawn(move || watch(&input, stamps, &stop, |mock| server.replace(mock)))?;
         }
         let respond = move |request: Request<Body>| async move { server.respond(request).await };
-        Ok((axum::Router::new().fallback(respond), watching))
+        let router = axum::Router::new().fallback(respond);
+        Ok((serve(listener, router).with_refusals_of(refusals), watching))
     }
 
     fn replace(&self, mock: Result<Mock, String>) {

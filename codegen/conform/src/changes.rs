@@ -29,8 +29,9 @@ pub(crate) enum Obstacle {
     Unlisted,
     /// The request has failed, or the time was up.
     Unreadable,
-    /// The response differs, but is a file or text, which may have a timestamp or test data.
-    OtherFile,
+    /// It's a file whose bytes differ. That doesn't prove a change, since a file may have a
+    /// timestamp or test data.
+    ContentDiffers,
     /// The run had reached its limit of recorded resources.
     Unrecorded,
     /// It's missing, but nothing shows that it existed before the run's first write.
@@ -134,7 +135,9 @@ fn predicate(change: &Change) -> String {
             "is no longer listed (deleted, or moved to another page)"
         }
         Change::Unknown(Obstacle::Unreadable) => "couldn't be fetched again",
-        Change::Unknown(Obstacle::OtherFile) => "now returns a different file or text",
+        Change::Unknown(Obstacle::ContentDiffers) => {
+            "has different content, which may only be a timestamp"
+        }
         Change::Unknown(Obstacle::MayBeOwn) => "is missing, but may have been test data",
         Change::Unknown(Obstacle::Unrecorded) => {
             "wasn't recorded because the tracking limit was reached"

@@ -118,10 +118,11 @@ fn read_file(media_type: &'static str, before: &'static [u8], after: &'static [u
 
 #[test]
 fn a_file_is_only_reported_if_it_differs() {
-    let files: [(_, &[u8], &[u8]); 5] = [
+    let files: [(_, &[u8], &[u8]); 6] = [
         ("text/plain", b"old", b"new"),
         ("text/csv", b"id\n1\n", b"id\n2\n"),
         ("application/json", br#""old""#, br#""new""#),
+        ("application/json", b"", b"{}"),
         ("image/png", b"\x89old", b"\x89new"),
         ("application/octet-stream", b"", b"new"),
     ];

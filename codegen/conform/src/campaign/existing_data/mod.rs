@@ -16,12 +16,13 @@ use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, ENVELOPES, items_in, lists_in};
 use serde_json::Value;
 
-use self::snapshot::{Snapshot, json_or_hash};
+use self::snapshot::Snapshot;
 use super::knowledge::Knowledge;
 use super::knowledge::keys::{Listing, distinct_properties};
 use super::lists::{Lists, is_unpaged};
 use super::safety::gate::Cleared;
 use super::sender::Sender;
+use crate::hash::hash;
 use crate::operation_index::OperationIndex;
 use crate::provenance::is_unguessable;
 use crate::resources::State;
@@ -69,6 +70,8 @@ pub(crate) struct Read {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Form {
     Resource,
+    /// A resource that isn't JSON or is a single string, with the hash of its bytes.
+    File(u64),
     /// A first response that's compared as a whole, such as `/settings`.
     Singleton,
     /// With the number of all items, of which the read may keep only some.
@@ -103,13 +106,17 @@ impl ExistingData {
         }
 
         let (form, mut resources) = if let Some(address) = success.draft.target() {
+            let form = match success.body {
+                Value::Null | Value::String(_) => Form::File(hash(&success.response.body)),
+                _ => Form::Resource,
+            };
             let seen = Seen {
                 label: address.path(),
                 address: Some(address),
-                value: json_or_hash(success.response),
+                value: success.body.clone(),
                 ..Seen::default()
             };
-            (Form::Resource, vec![seen])
+            (form, vec![seen])
         } else {
             let path = request.path();
             let is_first = self.paths.insert(path.to_owned()) || !known.has_written;
@@ -131,7 +138,7 @@ impl ExistingData {
             resources.retain(|seen| !self.note_side_effect(known, seen));
         }
 
-        if form != Form::Resource && known.plan.allows_writes() {
+        if matches!(form, Form::List(_)) && known.plan.allows_writes() {
             note_keys(known, at, success, &resources);
             self.lists.note(known, sender, (at, request), success);
         }
@@ -209,7 +216,7 @@ impl ExistingData {
     fn add(&mut self, mut read: Read) {
         let (labels, in_other_form) = match read.form {
             Form::List(_) => (&mut self.listed, &self.read_singly),
-            Form::Resource | Form::Singleton => (&mut self.read_singly, &self.listed),
+            _ => (&mut self.read_singly, &self.listed),
         };
         read.resources.retain(|seen| labels.insert(seen.label.clone()));
 

@@ -12,7 +12,6 @@ use crate::campaign::knowledge::Knowledge;
 use crate::campaign::lists::{has_pages, is_unpaged};
 use crate::campaign::safety::gate::Cleared;
 use crate::client::{Request, Response};
-use crate::hash::hash;
 use crate::operation_index::OperationIndex;
 
 /// The properties in which an envelope commonly has its items.
@@ -122,11 +121,6 @@ pub(crate) fn content(response: &Response) -> Option<Value> {
     }
     let is_text = response.header("content-type").is_some_and(|ty| ty.starts_with("text/plain"));
     response.json().or_else(|| is_text.then(|| String::from_utf8_lossy(&response.body).into()))
-}
-
-/// A resource's JSON, or the hash of any other body, such as a file.
-pub(crate) fn json_or_hash(response: &Response) -> Value {
-    response.json().unwrap_or_else(|| hash(&response.body).into())
 }
 
 /// Tells a list from a singleton that has arrays, like `{"theme": "dark", "admins": […]}`. A list

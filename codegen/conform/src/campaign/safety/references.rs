@@ -249,7 +249,7 @@ impl<'c> Knowledge<'c> {
                 found.any(|address| address.ids.last().is_some_and(|id| id == text))
             });
             if !kinds.is_empty() {
-                // A number may also be the ID of a kind that the run hasn't listed.
+                // Many kinds count from 1, so a number doesn't tell which one is meant.
                 let is_number = text.parse::<u32>().is_ok();
                 return Some(if is_number { Referent::Any } else { Referent::Kinds(kinds) });
             }

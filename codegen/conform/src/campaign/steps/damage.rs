@@ -6,7 +6,7 @@
 //! says that it could not be checked, in these cases:
 //!
 //! - The request for it fails, or the time is up.
-//! - It's a file or text, and its bytes differ.
+//! - It's a file or other content that isn't JSON, and its bytes differ.
 //! - It's missing, but was first seen after a write, so it may have been test data.
 //! - It has no `GET` of its own, and is missing from a list that may have moved it to another page.
 //! - The run had already recorded 500 requests or 10,000 resources.
@@ -19,11 +19,12 @@ use counterpart_values::names::{has_word, is_id, words};
 use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
-use crate::campaign::existing_data::snapshot::{content, json_or_hash};
+use crate::campaign::existing_data::snapshot::content;
 use crate::campaign::existing_data::{ExistingData, Form, Read, Seen, id_of};
 use crate::campaign::session::Session;
 use crate::changes::{Change, Changes, Obstacle};
 use crate::draft::step;
+use crate::hash::hash;
 
 /// A clock that counts seconds shows another value after this time.
 const TICK: Duration = Duration::from_millis(1_050);
@@ -40,10 +41,12 @@ struct Recheck<'r> {
     found: Vec<(&'r Seen, Change)>,
 }
 
-/// The result of repeating a [`Read`]: the new body, or what applies to all of its resources.
-type Repetition = Result<Value, Change>;
-
-const UNREADABLE: Change = Change::Unknown(Obstacle::Unreadable);
+/// The result of repeating a [`Read`].
+enum Repetition {
+    Body(Value),
+    Absent,
+    Failed(Obstacle),
+}
 
 /// Finds the resources of a [`Read`] in another response.
 #[derive(Default)]
@@ -87,7 +90,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
         let rechecks = self.recheck_all(reads);
         for Recheck { read, repetition, found } in rechecks.iter().rev() {
-            if !matches!(repetition, Err(Change::Unknown(_))) {
+            if !matches!(repetition, Repetition::Failed(_)) {
                 let request = format!("{} {}", read.request.request().method, read.request.path());
                 changes.requests.insert(self.session.sender.redact(&request));
                 changes.resources.extend(read.resources.iter().map(|seen| seen.label.clone()));
@@ -155,25 +158,22 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
     fn repeat(&mut self, read: &Read) -> Repetition {
         let Some(response) = self.session.sender.read(&read.request) else {
-            return Err(UNREADABLE);
+            return Repetition::Failed(Obstacle::Unreadable);
         };
         match content(&response) {
-            // A file may have timestamps or test data, so only an equal one proves anything.
-            None | Some(Value::String(_))
-                if read.form == Form::Resource && response.status == 200 =>
-            {
-                let now = json_or_hash(&response);
-                if read.resources.iter().all(|seen| seen.value == now) {
-                    Ok(now)
+            _ if let (Form::File(before), 200) = (read.form, response.status) => {
+                if hash(&response.body) == before {
+                    Repetition::Body(response.json().unwrap_or_default())
                 } else {
-                    Err(Change::Unknown(Obstacle::OtherFile))
+                    Repetition::Failed(Obstacle::ContentDiffers)
                 }
             }
             // A maintenance page would otherwise look like a list without any item.
-            Some(Value::String(_)) if read.form != Form::Singleton => Err(UNREADABLE),
-            Some(body) => Ok(body),
-            None if matches!(response.status, 404 | 410) => Err(Change::Gone),
-            None => Err(UNREADABLE),
+            Some(body) if !body.is_string() || read.form == Form::Singleton => {
+                Repetition::Body(body)
+            }
+            None if matches!(response.status, 404 | 410) => Repetition::Absent,
+            _ => Repetition::Failed(Obstacle::Unreadable),
         }
     }
 
@@ -189,17 +189,18 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
         for seen in &read.resources {
             let change = match (repetition, index.find(seen)) {
-                (Err(change), _) => Some(change.clone()),
-                (Ok(_), Some(now)) => change_of(seen, now, |part| {
+                (Repetition::Absent, _) => Some(Change::Gone),
+                (Repetition::Failed(obstacle), _) => Some(Change::Unknown(*obstacle)),
+                (Repetition::Body(_), Some(now)) => change_of(seen, now, |part| {
                     read.follows_write && self.has_only_lost_test_data(part)
                 }),
-                (Ok(_), None) => self.look_up_unlisted(read, seen, unlisted.clone()),
+                (Repetition::Body(_), None) => self.look_up_unlisted(read, seen, unlisted.clone()),
             };
             found.extend(change.map(|change| (seen, change)));
         }
 
         // The items already explain why a shorter page has a lower total.
-        if !is_shorter && let (Some(seen), Ok(now)) = (&read.envelope, repetition) {
+        if !is_shorter && let (Some(seen), Repetition::Body(now)) = (&read.envelope, repetition) {
             // Leftover items would explain a change in the other properties.
             let compares_properties = read.has_data_properties && read.form == Form::List(length);
             let change = change_of(seen, now, |part| {
@@ -270,7 +271,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
                     .or(is_hidden.then_some(Change::Hidden))
             }
             Some(404 | 410) => Some(Change::Gone),
-            _ => Some(UNREADABLE),
+            _ => Some(Change::Unknown(Obstacle::Unreadable)),
         }
     }
 
@@ -305,7 +306,7 @@ impl ChangedPart<'_> {
 
 impl<'b> Index<'b> {
     fn new(read: &'b Read, repetition: &'b Repetition) -> Self {
-        let Ok(body) = repetition else { return Self::default() };
+        let Repetition::Body(body) = repetition else { return Self::default() };
         let keys: HashSet<&str> =
             read.resources.iter().flat_map(|seen| &seen.keys).map(String::as_str).collect();
         let mut index = Self { body: Some(body), ..Self::default() };
@@ -338,7 +339,7 @@ impl<'b> Index<'b> {
 fn is_on_other_page(read: &Read, seen: &Seen, rechecks: &[Recheck<'_>]) -> bool {
     let path = read.request.path();
     rechecks.iter().any(|Recheck { read: other, repetition, .. }| {
-        let Ok(body) = repetition else { return false };
+        let Repetition::Body(body) = repetition else { return false };
         !std::ptr::eq(read, *other)
             && other.request.path() == path
             && items_in(body).filter(|item| **item == seen.value).count() >= seen.occurrences.max(1)

@@ -73,7 +73,8 @@ pub fn warning(path: &str, rule: &str, message: &str) -> Problem {
 }
 
 /// Lists the general settings in a request that a provider ignores, or returns `None` if there are
-/// none. `used` has the others, named like the fields of the envelope, or `application.FIELD`.
+/// none. `used` names the settings that the provider applies: fields of the envelope, or
+/// `application.FIELD`.
 ///
 /// ```
 /// use counterpart_plugin_sdk::settings::ignored_names;

@@ -136,7 +136,7 @@ fn predicate(change: &Change) -> String {
         }
         Change::Unknown(Obstacle::Unreadable) => "couldn't be fetched again",
         Change::Unknown(Obstacle::ContentDiffers) => {
-            "has different content, which may only be a timestamp"
+            "has different bytes (modified, or contains a timestamp or test data)"
         }
         Change::Unknown(Obstacle::MayBeOwn) => "is missing, but may have been test data",
         Change::Unknown(Obstacle::Unrecorded) => {

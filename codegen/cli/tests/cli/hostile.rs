@@ -14,7 +14,7 @@ use counterpart_test_support::random::{Random, sample_or_all};
 const MEMORY: u32 = 640_000;
 
 /// Seconds of CPU time. A debug build can need 13 to reach the loader's own limits, and more on a
-/// busy machine. Without those limits, these documents would take hours.
+/// busy machine.
 const CPU_SECONDS: u32 = 120;
 
 struct Folder(PathBuf);

@@ -96,8 +96,8 @@ fn import(read: (&'static str, &'static str), before: Value, after: Value) -> Re
     run(&url, &document(&paths), &[], plan(Calls::All))
 }
 
-/// The changes to `/files/1`, whose content is `after` from the second request on.
-fn read_file(media_type: &'static str, before: &'static [u8], after: &'static [u8]) -> Vec<String> {
+/// Reads `/files/1`, whose content is `after` from the second request on.
+fn read_file(media_type: &'static str, before: &'static [u8], after: &'static [u8]) -> Report {
     let mut next = before;
     let url = listen(move |request| match request.target.as_str() {
         "/files" => Reply::json(200, &json!([{ "id": 1 }])),
@@ -113,7 +113,7 @@ fn read_file(media_type: &'static str, before: &'static [u8], after: &'static [u
         "/files": { "get": operation(200) },
         "/files/{id}": { "parameters": id, "get": operation(200) },
     });
-    changes(&run(&url, &document(&paths), &[], plan(Calls::Reading)))
+    run(&url, &document(&paths), &[], plan(Calls::Reading))
 }
 
 #[test]
@@ -127,9 +127,16 @@ fn a_file_is_only_reported_if_it_differs() {
         ("application/octet-stream", b"", b"new"),
     ];
     for (media_type, before, after) in files {
-        assert_eq!(read_file(media_type, before, before), [""; 0], "{media_type}");
-        assert_eq!(read_file(media_type, before, after), ["/files/1: unknown"], "{media_type}");
+        assert_eq!(changes(&read_file(media_type, before, before)), [""; 0], "{media_type}");
+        let report = read_file(media_type, before, after);
+        assert_eq!(changes(&report), ["/files/1: unknown"], "{media_type}");
     }
+}
+
+#[test]
+fn a_maintenance_page_in_place_of_json_is_not_a_file() {
+    let report = complaints(&read_file("application/json", b"{}", b"<h1>Back soon</h1>"));
+    assert!(report.contains("/files/1 couldn't be fetched again"), "{report}");
 }
 
 #[test]

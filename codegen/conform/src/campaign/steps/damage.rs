@@ -6,7 +6,7 @@
 //! says that it could not be checked, in these cases:
 //!
 //! - The request for it fails, or the time is up.
-//! - It's a file or other content that isn't JSON, and its bytes differ.
+//! - It was read as a [`Form::File`], and its bytes differ.
 //! - It's missing, but was first seen after a write, so it may have been test data.
 //! - It has no `GET` of its own, and is missing from a list that may have moved it to another page.
 //! - The run had already recorded 500 requests or 10,000 resources.
@@ -45,7 +45,7 @@ struct Recheck<'r> {
 enum Repetition {
     Body(Value),
     Absent,
-    Failed(Obstacle),
+    Unknown(Obstacle),
 }
 
 /// Finds the resources of a [`Read`] in another response.
@@ -90,7 +90,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
         let rechecks = self.recheck_all(reads);
         for Recheck { read, repetition, found } in rechecks.iter().rev() {
-            if !matches!(repetition, Repetition::Failed(_)) {
+            if !matches!(repetition, Repetition::Unknown(_)) {
                 let request = format!("{} {}", read.request.request().method, read.request.path());
                 changes.requests.insert(self.session.sender.redact(&request));
                 changes.resources.extend(read.resources.iter().map(|seen| seen.label.clone()));
@@ -158,22 +158,24 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
     fn repeat(&mut self, read: &Read) -> Repetition {
         let Some(response) = self.session.sender.read(&read.request) else {
-            return Repetition::Failed(Obstacle::Unreadable);
+            return Repetition::Unknown(Obstacle::Unreadable);
         };
+        if let (Form::File(before), 200) = (read.form, response.status) {
+            // The same bytes give the value that was recorded.
+            return if hash(&response.body) == before {
+                Repetition::Body(response.json().unwrap_or_default())
+            } else {
+                Repetition::Unknown(Obstacle::ContentDiffers)
+            };
+        }
+
         match content(&response) {
-            _ if let (Form::File(before), 200) = (read.form, response.status) => {
-                if hash(&response.body) == before {
-                    Repetition::Body(response.json().unwrap_or_default())
-                } else {
-                    Repetition::Failed(Obstacle::ContentDiffers)
-                }
-            }
             // A maintenance page would otherwise look like a list without any item.
             Some(body) if !body.is_string() || read.form == Form::Singleton => {
                 Repetition::Body(body)
             }
             None if matches!(response.status, 404 | 410) => Repetition::Absent,
-            _ => Repetition::Failed(Obstacle::Unreadable),
+            _ => Repetition::Unknown(Obstacle::Unreadable),
         }
     }
 
@@ -190,7 +192,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         for seen in &read.resources {
             let change = match (repetition, index.find(seen)) {
                 (Repetition::Absent, _) => Some(Change::Gone),
-                (Repetition::Failed(obstacle), _) => Some(Change::Unknown(*obstacle)),
+                (Repetition::Unknown(obstacle), _) => Some(Change::Unknown(*obstacle)),
                 (Repetition::Body(_), Some(now)) => change_of(seen, now, |part| {
                     read.follows_write && self.has_only_lost_test_data(part)
                 }),

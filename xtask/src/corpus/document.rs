@@ -32,7 +32,7 @@ const VARIANTS: [Variant; 4] = [
     Variant { name: "client", change: None, features: "client" },
     Variant { name: "server", change: None, features: "server" },
     Variant { name: BOTH, change: None, features: "client,server" },
-    Variant { name: "sdk", change: Some(Build::sdk), features: "client,full" },
+    Variant { name: "sdk", change: Some(sdk), features: "client,full" },
 ];
 
 /// The codes of the mistakes that would stop a document's server. OpenAI's requests have
@@ -173,6 +173,11 @@ fn folder(shown: &str) -> PathBuf {
     target().join("corpus").join(crate_name(shown))
 }
 
+/// The build of a document's SDK. A missing schema would stop it, and the table already lists those.
+fn sdk(build: Build) -> Build {
+    build.sdk().accept("CP1001")
+}
+
 /// Compiles the variants, with warnings denied.
 fn compile(
     arguments: &DocumentArguments,
@@ -193,6 +198,9 @@ fn compile(
         if let Some(change) = change {
             folder.add_extension(name);
             files = change(build.clone()).generate(&mut |_| ())?.into_product().files;
+        }
+        if files.is_empty() {
+            return Err(format!("the variant `{name}` has errors, so nothing was generated"));
         }
         write_crate(&folder, files).map_err(|error| format!("{}: {error}", folder.display()))?;
 

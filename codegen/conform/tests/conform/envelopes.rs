@@ -44,7 +44,9 @@ fn a_body_that_may_be_the_declared_object_passes() {
     let locker = object(&properties, &[]);
     let child = object(&json!({ "label": {}, "slots": {}, "parent": locker }), &[]);
     let open = json!({ "properties": properties, "additionalProperties": { "type": "string" } });
+    let wide = object(&json!({ "a": {}, "b": {}, "c": {}, "d": {} }), &[]);
     for (schema, body) in [
+        (&wide, json!({ "a": 1, "b": 1, "c": 1, "template": { "a": 2, "b": 2, "c": 2, "d": 2 } })),
         (&locker, json!({})),
         (&locker, json!({ "label": "a", "other": { "label": "b" } })),
         (&child, json!({ "parent": { "label": "a", "slots": 4 } })),

@@ -11,9 +11,10 @@ use counterpart_build::verdict::Change;
 use counterpart_build::{Build, Diff};
 use counterpart_model::{Content, Contract, Type};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
+use counterpart_values::union::actual_type;
 use counterpart_values::witness::Search;
 use counterpart_values::{Side, Validator};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::{folder_with, write};
 
@@ -88,9 +89,19 @@ fn lost_values(diff: &Diff, old: &Value, random: &mut Random) -> Option<(usize, 
             !(place == PARAMETER && value.is_null()) && before.check(old_type, value).is_ok()
         });
         valid += all.len();
-        lost.extend(all.into_iter().filter(|value| after.check(new_type, value).is_err()));
+        let rejected = all.into_iter().filter(|value| after.check(new_type, value).is_err());
+        lost.extend(rejected.filter(|value| !has_foreign_property(&before, old_type, value)));
     }
     Some((valid, lost))
+}
+
+/// Returns true if an object was made for one variant of a union, but is read as another that
+/// doesn't declare one of its properties. That variant can safely declare it later, like any object.
+fn has_foreign_property<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> bool {
+    let definition = validator.types().definition_of(actual_type(validator, ty, value));
+    let Some(object) = definition.and_then(|one| one.shape.object()) else { return false };
+    let mut names = value.as_object().into_iter().flat_map(Map::keys);
+    names.any(|name| !name.starts_with("other") && object.member(name).is_none())
 }
 
 #[derive(Debug, Default)]

@@ -130,11 +130,13 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
     };
     let tracker = Tracker::start(&python, &[]);
     let faults = faults();
-    let is_found_by_peer = |fault: &&Fault| {
+    let peer_reports_failure = |variant: &str| {
         let mut command = Command::new(&peer);
         command.args([
             "run",
             "--checks=all",
+            // This check also fails on the server without faults.
+            "--exclude-checks=ensure_resource_availability",
             "--seed=1",
             "--max-examples=25",
             "--max-failures=1",
@@ -142,7 +144,7 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
         ]);
         command
             .args(CREDENTIALS)
-            .arg(format!("--url={}/variants/{}/peer", tracker.url, fault.name))
+            .arg(format!("--url={}/variants/{variant}/peer", tracker.url))
             .arg(file("openapi.yaml"));
         let output = command.current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
         // The exit code can't tell: a failure in the stateful phase gives 130, as an interrupt does.
@@ -150,7 +152,10 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
         assert!(has_failure || output.status.success(), "{output:?}");
         has_failure
     };
-    let found: Vec<&Fault> = faults.iter().filter(is_found_by_peer).collect();
+    assert!(!peer_reports_failure("none"));
+
+    let found: Vec<&Fault> =
+        faults.iter().filter(|fault| peer_reports_failure(&fault.name)).collect();
     println!("Schemathesis reports a failure for {} of {} faults", found.len(), faults.len());
     assert!(!found.is_empty());
     for fault in found {

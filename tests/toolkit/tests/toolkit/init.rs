@@ -10,7 +10,9 @@ use std::process::Command;
 use counterpart_test_support::cargo::nested_cargo;
 use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::corpus::documents_with_operations_up_to;
-use counterpart_test_support::dependencies::{Runtimes, manifest_table_with, reusing_cargo};
+use counterpart_test_support::dependencies::{
+    ALLOW_UNUSED, Runtimes, manifest_table_with, reusing_cargo,
+};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::{programs, root};
 
@@ -262,6 +264,14 @@ fn the_project_of_each_public_document_compiles() {
 
         // Only `init` may warn, since it reports what is wrong with the document.
         let created = init.output().unwrap();
+        // A document with only webhooks gets an empty program, which doesn't use its crate yet.
+        if fs::read_to_string(project.join("src/main.rs"))
+            .is_ok_and(|main| main == "fn main() {}\n")
+        {
+            let manifest = project.join("Cargo.toml");
+            fs::write(&manifest, fs::read_to_string(&manifest).unwrap() + "\n" + ALLOW_UNUSED)
+                .unwrap();
+        }
         let checked = if created.status.success() { check.output().unwrap() } else { created };
         if !checked.status.success() || !checked.stderr.is_empty() {
             failures.push(format!("{name}: {:.2000}", String::from_utf8_lossy(&checked.stderr)));

@@ -13,9 +13,8 @@ use counterpart_test_support::random::{Random, sample_or_all};
 /// Kilobytes of address space: half a gigabyte, and some for the program itself.
 const MEMORY: u32 = 640_000;
 
-/// Seconds of CPU time. A debug build can need 13 to reach the loader's own limits, and more on a
-/// busy machine.
-const CPU_SECONDS: u32 = 120;
+/// Seconds of CPU time, many times as many as a release build needs.
+const CPU_SECONDS: u32 = 20;
 
 struct Folder(PathBuf);
 
@@ -29,7 +28,7 @@ impl Folder {
     /// Checks a document under limits of memory and time.
     fn check(&self, name: &str, document: &[u8]) -> Output {
         std::fs::write(self.0.join(name), document).unwrap();
-        capped(&self.0, &["check", name])
+        capped(&self.0, &["check", name], CPU_SECONDS)
     }
 
     /// Checks a document that must end with exit code 1, a diagnostic and no panic.
@@ -44,8 +43,8 @@ impl Folder {
 }
 
 /// Runs the CLI under limits of memory and time.
-fn capped(folder: &Path, arguments: &[&str]) -> Output {
-    let limits = format!("ulimit -v {MEMORY}; ulimit -t {CPU_SECONDS}; exec \"$0\" \"$@\"");
+fn capped(folder: &Path, arguments: &[&str], cpu_seconds: u32) -> Output {
+    let limits = format!("ulimit -v {MEMORY}; ulimit -t {cpu_seconds}; exec \"$0\" \"$@\"");
     let mut command = Command::new("sh");
     command.args(["-c", &limits, env!("CARGO_BIN_EXE_counterpart")]).args(arguments);
     command.current_dir(folder).output().unwrap()

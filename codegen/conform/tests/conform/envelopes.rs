@@ -26,7 +26,10 @@ fn the_warning_names_the_object_that_has_the_declared_properties() {
         object(&json!({ "label": { "type": "string" }, "slots": { "type": "integer" } }), &[]);
     let secret =
         object(&json!({ "data": { "type": "object" }, "metadata": { "type": "object" } }), &[]);
+    let wide = object(&json!({ "a": {}, "b": {}, "c": {}, "d": {}, "e": {} }), &[]);
+    let content = json!({ "a": 2, "b": 2, "c": 2, "d": 2, "e": 2 });
     for (schema, body, expected) in [
+        (&wide, json!({ "a": 1, "b": 1, "c": 1, "data": content }), "in `/data`"),
         (&locker, json!({ "trace": "t", "data": { "label": "north" } }), "properties in `/data`"),
         (&locker, json!({ "a": { "b": { "slots": 4 } } }), "properties in `/a/b`"),
         (&locker, json!({ "label": "a", "item": { "label": "b", "slots": 4 } }), "in `/item`"),

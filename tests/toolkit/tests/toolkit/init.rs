@@ -264,10 +264,8 @@ fn the_project_of_each_public_document_compiles() {
 
         // Only `init` may warn, since it reports what is wrong with the document.
         let created = init.output().unwrap();
-        // A document with only webhooks gets an empty program, which doesn't use its crate yet.
-        if fs::read_to_string(project.join("src/main.rs"))
-            .is_ok_and(|main| main == "fn main() {}\n")
-        {
+        // A document without operations gets an empty program, which doesn't use its crate yet.
+        if String::from_utf8_lossy(&created.stderr).contains("0 of 0 operations") {
             let manifest = project.join("Cargo.toml");
             fs::write(&manifest, fs::read_to_string(&manifest).unwrap() + "\n" + ALLOW_UNUSED)
                 .unwrap();

@@ -2,16 +2,23 @@
 //! resolves, within limits of memory and time.
 
 use std::path::Path;
+use std::process::Output;
 
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::{Value, json};
 
-use super::{capped, start};
+use super::start;
 use crate::command::text;
 use crate::init::{empty, read};
 
 const GENERATE: [&str; 4] = ["generate", "openapi.json", "--output", "api"];
+
+/// Runs the CLI with more time than other hostile documents get. A debug build can take 13 seconds
+/// to use up the loader's budget for references, and longer on a busy machine.
+fn capped(folder: &Path, arguments: &[&str]) -> Output {
+    super::capped(folder, arguments, 120)
+}
 
 fn reference(text: &str) -> Value {
     json!({ "$ref": text })

@@ -14,7 +14,7 @@ use counterpart_test_support::random::{Random, sample_or_all, seed};
 use counterpart_values::union::actual_type;
 use counterpart_values::witness::Search;
 use counterpart_values::{Side, Validator};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::{folder_with, write};
 
@@ -90,18 +90,27 @@ fn lost_values(diff: &Diff, old: &Value, random: &mut Random) -> Option<(usize, 
         });
         valid += all.len();
         let rejected = all.into_iter().filter(|value| after.check(new_type, value).is_err());
-        lost.extend(rejected.filter(|value| !has_foreign_property(&before, old_type, value)));
+        lost.extend(rejected.filter(|value| {
+            after.check(new_type, &without_foreign_properties(&before, old_type, value)).is_err()
+        }));
     }
     Some((valid, lost))
 }
 
-/// Returns true if an object was made for one variant of a union, but is read as another that
-/// doesn't declare one of its properties. That variant can safely declare it later, like any object.
-fn has_foreign_property<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> bool {
-    let definition = validator.types().definition_of(actual_type(validator, ty, value));
-    let Some(object) = definition.and_then(|one| one.shape.object()) else { return false };
-    let mut names = value.as_object().into_iter().flat_map(Map::keys);
-    names.any(|name| !name.starts_with("other") && object.member(name).is_none())
+/// Removes what an object only has because it was made for another variant of a union than the one
+/// that accepts it. The accepting variant can safely declare such a property later.
+fn without_foreign_properties<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> Value {
+    let mut value = value.clone();
+    let definition = validator.types().definition_of(actual_type(validator, ty, &value));
+    if let Some(object) = definition.and_then(|one| one.shape.object())
+        && object.additional.kept_values().is_none()
+        && let Some(properties) = value.as_object_mut()
+    {
+        properties.retain(|name, _| {
+            name.starts_with("other") || object.member(name).is_some() || object.pin(name).is_some()
+        });
+    }
+    value
 }
 
 #[derive(Debug, Default)]

@@ -45,8 +45,8 @@ impl Misfit {
 
         let best = nested.into_iter().min_by_key(|(count, path)| (Reverse(*count), path.len()));
         match best {
-            // A body with nearly as many of them is the object itself, and has a related one in a
-            // property that the schema lacks, like a repository's template.
+            // A body with nearly as many declared properties is the object itself. The nested one
+            // is then only related to it, like a repository's template.
             Some((count, path)) if count > own + own / 3 => Some(Self::Envelope(path)),
             _ => (own == 0 && object.additional.kept_values().is_none()).then_some(Self::Unrelated),
         }

@@ -173,7 +173,7 @@ fn folder(shown: &str) -> PathBuf {
     target().join("corpus").join(crate_name(shown))
 }
 
-/// The build of a document's SDK. A missing schema would stop it, and the table already lists those.
+/// The build of a document's SDK. It accepts missing schemas, since the table already lists them.
 fn sdk(build: Build) -> Build {
     build.sdk().accept("CP1001")
 }

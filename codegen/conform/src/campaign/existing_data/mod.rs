@@ -70,7 +70,7 @@ pub(crate) struct Read {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Form {
     Resource,
-    /// A resource that isn't JSON, or is a JSON string or `null`. It has the hash of its bytes.
+    /// A resource that isn't JSON, or is a JSON string or `null`, with the hash of its bytes.
     File(u64),
     /// A first response that's compared as a whole, such as `/settings`.
     Singleton,

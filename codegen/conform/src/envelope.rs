@@ -15,6 +15,10 @@ use crate::Validator;
 /// The number of levels below the body in which the declared object is looked for.
 const MAX_DEPTH: usize = 3;
 
+/// The most declared properties that an envelope itself can have, such as `id` and `status`. A body
+/// with more is the declared object, even if it has a fuller one, like a repository's template.
+const MAX_SHARED: usize = 10;
+
 /// A body that's something other than the declared object.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Misfit {
@@ -45,9 +49,7 @@ impl Misfit {
 
         let best = nested.into_iter().min_by_key(|(count, path)| (Reverse(*count), path.len()));
         match best {
-            // A body with nearly as many declared properties is the object itself. The nested one
-            // is then only related to it, like a repository's template.
-            Some((count, path)) if count > own + own / 3 => Some(Self::Envelope(path)),
+            Some((count, path)) if count > own && own <= MAX_SHARED => Some(Self::Envelope(path)),
             _ => (own == 0 && object.additional.kept_values().is_none()).then_some(Self::Unrelated),
         }
     }

@@ -1,7 +1,7 @@
 //! A body that isn't the declared object gets a warning, even if it's valid.
 
 use counterpart_conform::http::{Options, Outcome, Plan};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use crate::support::{Reply, complaints, document, listen, object, run};
 
@@ -26,10 +26,7 @@ fn the_warning_names_the_object_that_has_the_declared_properties() {
         object(&json!({ "label": { "type": "string" }, "slots": { "type": "integer" } }), &[]);
     let secret =
         object(&json!({ "data": { "type": "object" }, "metadata": { "type": "object" } }), &[]);
-    let wide = object(&json!({ "a": {}, "b": {}, "c": {}, "d": {}, "e": {} }), &[]);
-    let content = json!({ "a": 2, "b": 2, "c": 2, "d": 2, "e": 2 });
     for (schema, body, expected) in [
-        (&wide, json!({ "a": 1, "b": 1, "c": 1, "data": content }), "in `/data`"),
         (&locker, json!({ "trace": "t", "data": { "label": "north" } }), "properties in `/data`"),
         (&locker, json!({ "a": { "b": { "slots": 4 } } }), "properties in `/a/b`"),
         (&locker, json!({ "label": "a", "item": { "label": "b", "slots": 4 } }), "in `/item`"),
@@ -47,9 +44,7 @@ fn a_body_that_may_be_the_declared_object_passes() {
     let locker = object(&properties, &[]);
     let child = object(&json!({ "label": {}, "slots": {}, "parent": locker }), &[]);
     let open = json!({ "properties": properties, "additionalProperties": { "type": "string" } });
-    let wide = object(&json!({ "a": {}, "b": {}, "c": {}, "d": {} }), &[]);
     for (schema, body) in [
-        (&wide, json!({ "a": 1, "b": 1, "c": 1, "template": { "a": 2, "b": 2, "c": 2, "d": 2 } })),
         (&locker, json!({})),
         (&locker, json!({ "label": "a", "other": { "label": "b" } })),
         (&child, json!({ "parent": { "label": "a", "slots": 4 } })),
@@ -57,5 +52,18 @@ fn a_body_that_may_be_the_declared_object_passes() {
         (&json!({ "type": "object" }), json!({ "data": { "label": "a" } })),
     ] {
         assert_eq!(check(schema, body), "");
+    }
+}
+
+#[test]
+fn an_envelope_has_at_most_ten_of_the_declared_properties() {
+    let properties = |count: usize, value: Value| -> Map<String, Value> {
+        (0..count).map(|at| (format!("p{at}"), value.clone())).collect()
+    };
+    for (own, is_envelope) in [(3, true), (10, true), (11, false)] {
+        let schema = object(&properties(own + 1, json!({})).into(), &[]);
+        let mut body = properties(own, json!(1));
+        body.insert("data".to_owned(), properties(own + 1, json!(2)).into());
+        assert_eq!(check(&schema, body.into()).contains("in `/data`"), is_envelope, "{own}");
     }
 }

@@ -106,9 +106,7 @@ fn without_foreign_properties<'t>(validator: &Validator<'t>, ty: &'t Type, value
         && object.additional.kept_values().is_none()
         && let Some(properties) = value.as_object_mut()
     {
-        properties.retain(|name, _| {
-            name.starts_with("other") || object.member(name).is_some() || object.pin(name).is_some()
-        });
+        properties.retain(|name, _| name.starts_with("other") || object.declares(name));
     }
     value
 }
